@@ -79,6 +79,8 @@
     <velocity.version>2.4.1</velocity.version>
     <commonmark.version>0.27.0</commonmark.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <!-- the version that the server provides -->
+    <jersey.version>3.1.11</jersey.version>
     <slf4j.version>1.7.36</slf4j.version>
     <govuk-frontend.version>5.14.0</govuk-frontend.version>
     <moj-frontend.version>7.1.0</moj-frontend.version>
@@ -424,6 +426,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-jdk14</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.jersey.core</groupId>
+        <artifactId>jersey-common</artifactId>
+        <version>${jersey.version}</version>
       </dependency>
 
       <dependency>

@@ -16,8 +16,6 @@
   <properties>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <json-schema.version>1.5.9</json-schema.version>
-    <!-- the version that the server provides -->
-    <jersey.version>3.1.11</jersey.version>
   </properties>
 
   <dependencies>
@@ -61,7 +59,6 @@
     <dependency>
       <groupId>org.glassfish.jersey.core</groupId>
       <artifactId>jersey-common</artifactId>
-      <version>${jersey.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

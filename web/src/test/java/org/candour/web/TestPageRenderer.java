@@ -1,9 +1,20 @@
 package org.candour.web;
 
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.candour.application.common.command.Outcome;
+import org.candour.domain.rule.Reason;
 import org.candour.web.common.CsrfField;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.PageModel;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /** Renders a page as the server does. */
 public final class TestPageRenderer {
@@ -15,5 +26,39 @@ public final class TestPageRenderer {
   public static String page(String template, Page page, Object view) {
     return TEMPLATES.render(
         template, Map.of("page", page, "view", view, "csrf", new CsrfField("csrf", "token")));
+  }
+
+  /** Renders the page that a controller or a form's flow responded with. */
+  public static String html(Response response) {
+    PageModel page = (PageModel) response.getEntity();
+    Map<String, Object> model = new HashMap<>(page.variables());
+    model.put("csrf", new CsrfField("csrf", "token"));
+    return TEMPLATES.render(page.template(), model);
+  }
+
+  /** Renders what a submission leads to short of its command: the errors or the preview. */
+  public static String submitted(FormFlow flow, FormData data) {
+    return html(
+        flow.ifValid(
+            data,
+            () -> {
+              throw new AssertionError("The form was accepted");
+            }));
+  }
+
+  /** Renders the form after its command is refused. */
+  public static String refused(FormFlow flow, FormData data, Reason... reasons) {
+    return html(
+        flow.submit(
+            data, options -> new Outcome.Refused<>(List.of(reasons)), "/", FlashMessage.RECORDED));
+  }
+
+  /** Returns a submission of these names and values. */
+  public static FormData formData(String... pairs) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    for (int i = 0; i < pairs.length; i += 2) {
+      fields.add(pairs[i], pairs[i + 1]);
+    }
+    return new FormData(fields);
   }
 }

@@ -27,7 +27,7 @@ import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.reporting.board.BoardOverviewPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

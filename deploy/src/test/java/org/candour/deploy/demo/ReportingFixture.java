@@ -22,7 +22,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /** Test fixture: bundled partnerships with their demo people, and a way to give them a past. */
 final class ReportingFixture implements AutoCloseable {

@@ -186,4 +186,9 @@ public record CaseView(
       org.candour.domain.time.EventTime startsAt,
       Optional<String> closed,
       boolean concluded) {}
+
+  /** Whether the reader may close the case as opened by mistake, or reopen it. */
+  public boolean canSetAside() {
+    return caller.inBusinessUnit();
+  }
 }

@@ -87,7 +87,7 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
   /** Returns the user-facing text of all the deadlines. */
   String messages() {
     Supplier<String> all =
-        () -> dues().map(StepDeadline::saysWithClosure).collect(Collectors.joining(" "));
+        () -> dues().map(StepDeadline::messageWithClosure).collect(Collectors.joining(" "));
     return run.isCaseOpened() && example.review().isPresent() ? all.get() : "";
   }
 

@@ -115,7 +115,8 @@ final class ListsCase {
             new Actor(new PersonId(by), by),
             EntryBasis.ACT,
             Optional.empty(),
-            Strictness.LENIENT);
+            Strictness.LENIENT,
+            false);
     JournalEntry entry =
         ((Ruling.Admitted) Engine.validate(c.caseFile(), proposal)).entries().get(0);
     c.journal().add(entry);

@@ -14,6 +14,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 
 /** Shows a case's access log to the business unit and the scrutineer. */
 @Path("p/{partnership}/cases/{reference}/readings")
@@ -29,7 +30,7 @@ public class CaseAccessLogController extends AbstractController {
             .accessLog(user(), reference, Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     CaseView view = openCase(ReadKind.READINGS);
-    return pages.show(
+    return PageResponses.show(
         "cases/readings.vm",
         CaseHeader.subpage(view, view.title() + ": access log"),
         CaseAccessLogPage.of(CaseHeader.of(view, "/readings"), rows));

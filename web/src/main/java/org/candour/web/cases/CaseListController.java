@@ -22,6 +22,7 @@ import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and searches cases. */
@@ -79,7 +80,7 @@ public class CaseListController extends AbstractController {
       String wanted,
       CaseListFilter filter,
       @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         "cases/cases.vm",
         Page.of(caller, MenuSection.CASES, "Cases").withBanner(FlashMessage.textFor(done)),
         CaseListPage.of(results, caller, wanted, filter, clock.instant()));

@@ -18,12 +18,7 @@ import org.candour.web.common.form.OutcomePage;
  * @param back the page that it returns to
  */
 public record CommandFormHandler(
-    Casework casework,
-    PageResponses pages,
-    CaseView view,
-    CommandForm form,
-    String action,
-    String back) {
+    Casework casework, CaseView view, CommandForm form, String action, String back) {
 
   public Response show() {
     return show(200, FormData.empty(), List.of());
@@ -52,7 +47,7 @@ public record CommandFormHandler(
   }
 
   private Response show(int status, FormData sent, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "cases/command.vm",
         CaseHeader.subpage(view, form.heading()).failing(!errors.isEmpty()),

@@ -14,6 +14,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 
 /** Shows a review's paper, compiled from the answers given. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
@@ -35,6 +36,7 @@ public class PaperController extends AbstractController {
     }
     PaperPage shown = PaperPage.of(view, view.paper().get(), CaseHeader.of(view.view(), "/papers"));
     Page page = CaseHeader.subpage(view.view(), shown.paper().name());
-    return pages.show(shown.paper().restricted() ? FORBIDDEN : 200, "cases/paper.vm", page, shown);
+    return PageResponses.show(
+        shown.paper().restricted() ? FORBIDDEN : 200, "cases/paper.vm", page, shown);
   }
 }

@@ -9,6 +9,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.ReadKind;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 
 /** Shows a case's deadlines as a chart and as a table. */
 @Path("p/{partnership}/cases/{reference}/timeline")
@@ -23,7 +24,7 @@ public class TimelineController extends AbstractController {
     if (!view.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view, null);
     }
-    return pages.show(
+    return PageResponses.show(
         "cases/timeline.vm",
         CaseHeader.subpage(view, view.title() + ": key dates"),
         TimelinePage.of(view, CaseHeader.of(view, "/timeline")));

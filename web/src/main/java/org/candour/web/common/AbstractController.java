@@ -27,7 +27,6 @@ import org.candour.domain.tenancy.PersonId;
  * case. Nothing is cached, so a view that is opened after a command shows its result.
  */
 public abstract class AbstractController {
-  @Inject protected PageResponses pages;
 
   /** The partnership in the URL; empty if it names none. */
   @PathParam("partnership")

@@ -1,18 +1,15 @@
 package org.candour.web.common;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Models;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.util.Map;
 
 /** Builds controller responses: rendered pages and redirects. */
-@ApplicationScoped
-public class PageResponses {
-  @Inject Models models;
+public final class PageResponses {
+  private PageResponses() {}
 
   /** Renders a page with status 200. */
-  public Response show(String template, Page page, Object view) {
+  public static Response show(String template, Page page, Object view) {
     return show(200, template, page, view);
   }
 
@@ -20,10 +17,14 @@ public class PageResponses {
    * Renders a page with the given status, such as 422 for validation errors or 409 for a concurrent
    * change.
    */
-  public Response show(int status, String template, Page page, Object view) {
-    models.put("page", page);
-    models.put("view", view);
-    return Response.status(status).entity(template).build();
+  public static Response show(int status, String template, Page page, Object view) {
+    return render(status, template, Map.of("page", page, "view", view));
+  }
+
+  /** Renders a template with these variables. */
+  public static Response render(int status, String template, Map<String, Object> variables) {
+
+    return Response.status(status).entity(new PageModel(template, variables)).build();
   }
 
   /** Redirects with 303 See Other (post/redirect/get). */

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.Casework;
@@ -55,10 +54,9 @@ public class AgendaController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response plan(MultivaluedMap<String, String> form) {
+  public Response plan(FormData formData) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    FormData formData = new FormData(form);
     AgendaForm agendaForm = requireForm(view, formData);
     if (!agendaForm.errors().isEmpty()) {
       return show(422, view, formData, agendaForm.errors());
@@ -99,7 +97,7 @@ public class AgendaController extends AbstractController {
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/agenda.vm",
         CaseHeader.subpage(view, "Book the meeting").failing(!errors.isEmpty()),

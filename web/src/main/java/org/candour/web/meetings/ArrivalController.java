@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
@@ -48,8 +47,7 @@ public class ArrivalController extends AbstractController {
   }
 
   @POST
-  public Response withdraw(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
+  public Response withdraw(FormData formData) {
     List<FieldError> errors = CommandOptionFields.validate(formData);
     if (!errors.isEmpty()) {
       return show(422, open(), errors);
@@ -73,7 +71,7 @@ public class ArrivalController extends AbstractController {
     String address = MeetingPage.address(caller, body, meeting);
     MeetingArrivals arrivals = new MeetingArrivals(view, address);
     MeetingArrivals.Row arrival = arrivals.find(sequence).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/withdraw.vm",
         MeetingPage.subpage(caller, view, "Withdraw an arrival").failing(!errors.isEmpty()),

@@ -31,7 +31,7 @@ public class CaseMeetingsController extends AbstractController {
           DeclarationLinks.url(
               caller, view.reference(), CaseHeader.url(caller, view.reference()) + "/meetings"));
     }
-    return pages.show(
+    return PageResponses.show(
         "meetings/case.vm",
         CaseHeader.subpage(view, view.title() + ": meetings"),
         CaseMeetingsPage.of(

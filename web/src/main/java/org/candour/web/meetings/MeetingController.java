@@ -9,7 +9,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
@@ -69,7 +68,7 @@ public class MeetingController extends AbstractController {
   public Response show(@QueryParam("done") @Nullable String done) {
     MeetingView view = open();
     Caller caller = view.caller();
-    return pages.show(
+    return PageResponses.show(
         "meetings/meeting.vm",
         MeetingPage.layout(caller, view).withBanner(FlashMessage.textFor(done)),
         page(view, FormData.empty(), List.of()));
@@ -96,10 +95,9 @@ public class MeetingController extends AbstractController {
    */
   @POST
   @Path("attendance")
-  public Response attendance(MultivaluedMap<String, String> form) {
+  public Response attendance(FormData formData) {
     MeetingView view = open();
     Caller caller = view.caller();
-    FormData formData = new FormData(form);
     AttendanceForm attendance = new AttendanceForm(view, formData);
     CommandOptions options = attendance.options();
     List<FieldError> errors = new ArrayList<>(attendance.validate());
@@ -119,8 +117,7 @@ public class MeetingController extends AbstractController {
   /** Records that an attendee takes the chair. */
   @POST
   @Path("chair")
-  public Response chair(MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response chair(FormData formData) {
     Optional<PersonId> person = formData.person(ChairPanel.FIELD);
     if (person.isEmpty()) {
       return showErrors(
@@ -134,8 +131,7 @@ public class MeetingController extends AbstractController {
 
   @POST
   @Path("interest")
-  public Response interest(MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response interest(FormData formData) {
     String item = formData.text("item");
     String control = "person-" + item;
     Optional<PersonId> person = formData.person("person");
@@ -152,8 +148,7 @@ public class MeetingController extends AbstractController {
   /** Records an expected attendee's reply to the invitation. */
   @POST
   @Path("coming")
-  public Response coming(MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response coming(FormData formData) {
     List<FieldError> errors = RsvpPanel.validate(formData);
     return errors.isEmpty()
         ? record(
@@ -168,8 +163,7 @@ public class MeetingController extends AbstractController {
   /** Sets the venue, length and joining link. */
   @POST
   @Path("link")
-  public Response link(MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response link(FormData formData) {
     List<FieldError> errors = MeetingDetailsFields.validate(formData);
     if (!errors.isEmpty()) {
       return showErrors(422, formData, errors);
@@ -183,8 +177,7 @@ public class MeetingController extends AbstractController {
   /** Invites a person to one item. */
   @POST
   @Path("invite")
-  public Response invite(MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response invite(FormData formData) {
     return changeInvitation(
         formData, person -> new AgendaCommand.Invite(formData.text("item"), person));
   }
@@ -192,8 +185,7 @@ public class MeetingController extends AbstractController {
   /** Ends a person's invitation to an item. */
   @POST
   @Path("end-invitation")
-  public Response endInvitation(MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response endInvitation(FormData formData) {
     return changeInvitation(
         formData, person -> new AgendaCommand.EndInvitation(formData.text("item"), person));
   }
@@ -235,9 +227,8 @@ public class MeetingController extends AbstractController {
   @POST
   @Path("{change: move|call-off}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response change(@PathParam("change") String change, MultivaluedMap<String, String> form) {
+  public Response change(@PathParam("change") String change, FormData formData) {
     MeetingChangeForm.Kind kind = MeetingChangeForm.Kind.of(change);
-    FormData formData = new FormData(form);
     MeetingChangeForm meetingChangeForm = new MeetingChangeForm(kind, open(), formData);
     List<FieldError> errors = meetingChangeForm.validate();
     if (!errors.isEmpty() || meetingChangeForm.needsConfirmation(casework)) {
@@ -264,7 +255,7 @@ public class MeetingController extends AbstractController {
   private Response showChangeForm(
       int status, MeetingChangeForm.Kind kind, FormData formData, List<FieldError> errors) {
     MeetingView view = open();
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/change.vm",
         MeetingPage.subpage(view.caller(), view, kind.title()).failing(!errors.isEmpty()),
@@ -274,7 +265,7 @@ public class MeetingController extends AbstractController {
   private Response showErrors(int status, FormData formData, List<FieldError> errors) {
     MeetingView view = open();
     Caller caller = view.caller();
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/meeting.vm",
         MeetingPage.layout(caller, view).failing(true),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.Casework;
@@ -40,7 +39,7 @@ public class MeetingListController extends AbstractController {
   @GET
   public Response list() {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
         MeetingListPage.of(
@@ -59,9 +58,8 @@ public class MeetingListController extends AbstractController {
 
   @POST
   @Path("call")
-  public Response call(MultivaluedMap<String, String> form) {
+  public Response call(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(form);
     ScheduleMeetingForm scheduleMeetingForm = new ScheduleMeetingForm(formData, caller);
     if (!scheduleMeetingForm.errors().isEmpty()) {
       return show(422, caller, formData, scheduleMeetingForm.errors());
@@ -93,7 +91,7 @@ public class MeetingListController extends AbstractController {
   private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
     String list = Urls.of("p", caller.user().partnership().value(), "meetings");
     ScheduleMeetingForm form = new ScheduleMeetingForm(formData, caller);
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/call.vm",
         Page.of(caller, MenuSection.MEETINGS, "Book a meeting")

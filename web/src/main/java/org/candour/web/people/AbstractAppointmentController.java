@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -50,9 +49,8 @@ public abstract class AbstractAppointmentController extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     AppointmentForm form = form(caller, formData);
     if (formData.is("stage", "find")) {
       return show(200, "form", caller, form, List.of());
@@ -90,14 +88,14 @@ public abstract class AbstractAppointmentController extends AbstractController {
 
   private Response done(PeopleView view, AppointmentForm form, Caller caller) {
     return form.invites()
-        ? PendingInvitationController.invitationResponse(view, caller, pages, request)
+        ? PendingInvitationController.invitationResponse(view, caller, request)
         : PageResponses.redirectTo(
             PeopleUrls.person(caller, form.person()), FlashMessage.APPOINTED);
   }
 
   private Response show(
       int status, String stage, Caller caller, AppointmentForm form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "people/"
             + (form.invites() && stage.equals("form") ? "invite" : "appoint-" + stage)

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -49,9 +49,8 @@ public class AccountChangeController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context HttpServletRequest request) {
+  public Response send(FormData form, @Context HttpServletRequest request) {
     Caller caller = caller();
-    FormData form = new FormData(sent);
     PeopleView view = view(caller);
     PersonId person = person(view, form);
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
@@ -60,7 +59,7 @@ public class AccountChangeController extends AbstractController {
             caller.user(),
             new InvitationCommand.ChangeAccount(person, form.text(ADDRESS), handsOver),
             CommandOptionFields.options(form)),
-        after -> PendingInvitationController.invitationResponse(after, caller, pages, request),
+        after -> PendingInvitationController.invitationResponse(after, caller, request),
         (status, reasons) ->
             show(
                 status,
@@ -82,7 +81,7 @@ public class AccountChangeController extends AbstractController {
       PersonId person,
       String address,
       List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "people/account.vm",
         PeopleUrls.subpage(caller, "Move to a new account").failing(!errors.isEmpty()),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -38,9 +37,8 @@ public class ContactDetailsController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     ContactDetailsForm form = form(caller, formData);
     List<FieldError> errors = form.errors();
     return errors.isEmpty()
@@ -61,7 +59,7 @@ public class ContactDetailsController extends AbstractController {
 
   private Response show(
       int status, Caller caller, ContactDetailsForm form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "people/reach.vm",
         PeopleUrls.subpage(caller, "Contact details").failing(!errors.isEmpty()),

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.common.command.InvitationCommand;
@@ -47,15 +46,14 @@ public class PendingInvitationController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context HttpServletRequest request) {
+  public Response send(FormData formData, @Context HttpServletRequest request) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     PeopleCommand command = command(formData);
     return OutcomePage.of(
         peopleService.execute(caller.user(), command, CommandOptionFields.options(formData)),
-        view -> completed(view, message(command), caller, pages, request),
+        view -> completed(view, message(command), caller, request),
         (status, reasons) ->
-            pages.show(
+            PageResponses.show(
                 status,
                 "people/people.vm",
                 PeopleUrls.page(caller, "People").failing(true),
@@ -103,21 +101,16 @@ public class PendingInvitationController extends AbstractController {
   }
 
   /** Responds to a successful invitation, showing the link if it is not sent by email. */
-  static Response invitationResponse(
-      PeopleView view, Caller caller, PageResponses pages, HttpServletRequest request) {
-    return completed(view, FlashMessage.INVITATION_SENT, caller, pages, request);
+  static Response invitationResponse(PeopleView view, Caller caller, HttpServletRequest request) {
+    return completed(view, FlashMessage.INVITATION_SENT, caller, request);
   }
 
   private static Response completed(
-      PeopleView view,
-      FlashMessage message,
-      Caller caller,
-      PageResponses pages,
-      HttpServletRequest request) {
+      PeopleView view, FlashMessage message, Caller caller, HttpServletRequest request) {
     return view.link()
         .map(
             link ->
-                pages.show(
+                PageResponses.show(
                     "people/link.vm",
                     PeopleUrls.subpage(caller, "Invitation link for " + link.name()),
                     InvitationLinkPage.of(link, request)))

@@ -24,6 +24,7 @@ import org.candour.application.work.worklist.ListService;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.DateInput;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -42,7 +43,7 @@ public class PeopleController extends AbstractController {
   public Response list(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
-    return pages.show(
+    return PageResponses.show(
         "people/people.vm",
         PeopleUrls.page(caller, "People").withBanner(FlashMessage.textFor(done)),
         PeoplePage.of(
@@ -65,7 +66,7 @@ public class PeopleController extends AbstractController {
     PeopleView view = view(caller, Optional.empty());
     PersonId person =
         new AppointmentFormatter(view).person(who).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "people/person.vm",
         PeopleUrls.subpage(caller, new AppointmentFormatter(view).name(person))
             .withBanner(FlashMessage.textFor(done)),
@@ -80,13 +81,8 @@ public class PeopleController extends AbstractController {
     return view.roster()
         .appointment(ended)
         .filter(status -> view.manages() && status.ended().isPresent())
-        .map(status -> new EndAppointmentForm(status, view, caller, FormData.empty()))
-        .map(
-            form ->
-                UncoveredWorkSection.of(
-                    listService.leftVacantBy(
-                        caller.user(), form.status().appointment(), form.firstVacantDay()),
-                    caller))
+        .map(status -> new EndAppointmentForm(status, view, caller))
+        .map(form -> form.uncoveredWork(listService, FormData.empty()))
         .orElseGet(UncoveredWorkSection::none);
   }
 
@@ -99,7 +95,7 @@ public class PeopleController extends AbstractController {
     List<FieldError> errors =
         on.errors().map(w -> FieldError.input("on", "The day " + w)).stream().toList();
     Optional<LocalDate> day = on.when().map(w -> w.day());
-    return pages.show(
+    return PageResponses.show(
         errors.isEmpty() ? 200 : 422,
         "people/seats.vm",
         PeopleUrls.page(caller, "Membership").failing(!errors.isEmpty()),
@@ -112,7 +108,7 @@ public class PeopleController extends AbstractController {
     Caller caller = caller();
     PeopleHistory history =
         auditTrailService.ofPartnership(caller.user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "people/history.vm",
         PeopleUrls.page(caller, "People history"),
         PeopleHistoryPage.of(history, caller));
@@ -126,7 +122,7 @@ public class PeopleController extends AbstractController {
         auditTrailService
             .accessLog(caller.user(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "people/readings.vm",
         PeopleUrls.page(caller, "Partnership access log"),
         PartnershipAccessLogPage.of(rows, view(caller, Optional.empty()), caller));

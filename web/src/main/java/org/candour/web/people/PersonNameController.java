@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -41,9 +40,8 @@ public class PersonNameController extends AbstractController {
 
   @POST
   @HasPreview
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     PersonNameForm form = form(caller, formData);
     List<FieldError> errors = form.errors();
     FormStage stage = FormStage.of(formData, errors);
@@ -65,7 +63,7 @@ public class PersonNameController extends AbstractController {
 
   private Response show(
       int status, FormStage stage, Caller caller, FormData formData, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "people/name-" + stage.template() + ".vm",
         PeopleUrls.subpage(caller, "Name and email address").failing(!errors.isEmpty()),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
@@ -54,9 +53,8 @@ public class WithdrawAppointmentController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     String reason = formData.text(REASON);
     if (reason.isEmpty() || TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
       String message =
@@ -85,7 +83,7 @@ public class WithdrawAppointmentController extends AbstractController {
             .ofPartnership(caller.user())
             .filter(h -> h.people().manages())
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "people/withdraw.vm",
         PeopleUrls.subpage(caller, "Withdraw an entry").failing(!errors.isEmpty()),

@@ -25,7 +25,6 @@ import org.candour.web.common.form.OutcomePage;
 @ApplicationScoped
 public class DraftUndoHandler {
   @Inject DraftService draftService;
-  @Inject PageResponses pages;
 
   /**
    * Handles a form that undoes one revision.
@@ -88,7 +87,7 @@ public class DraftUndoHandler {
   }
 
   private Response show(int status, Caller caller, UndoPage page) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/undo.vm",
         Page.of(caller, MenuSection.POLICY, page.title())

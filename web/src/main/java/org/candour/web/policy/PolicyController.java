@@ -31,6 +31,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.policy.PolicyPage.WarningView;
 
@@ -61,7 +62,7 @@ public class PolicyController extends AbstractController {
                 () -> warnings(caller))
             .open(Page.of(caller, MenuSection.POLICY, PolicyPage.TITLE), section, query)
             .orElseThrow(NotFoundException::new);
-    return pages.show(view.template(), view.page(), view.model());
+    return PageResponses.show(view.template(), view.page(), view.model());
   }
 
   private String update(Caller caller) {

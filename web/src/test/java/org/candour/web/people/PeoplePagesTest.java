@@ -1,5 +1,6 @@
 package org.candour.web.people;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -330,55 +331,47 @@ class PeoplePagesTest {
   void end_at_once_or_with_a_day(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     var status = view.roster().appointment("a1").orElseThrow();
-    EndAppointmentForm empty =
-        new EndAppointmentForm(status, view, scenes.caller(), FormData.empty());
-    assertEquals(2, empty.errors().size());
-    assertTrue(
-        render("end-form", scenes.caller(), empty.page(UncoveredWorkSection.none(), empty.errors()))
-            .contains("Select when"));
-    EndAppointmentForm now =
-        new EndAppointmentForm(
-            status, view, scenes.caller(), formData("when", "now", "because", "left"));
-    assertEquals(List.of(), now.errors());
-    assertEquals(Optional.empty(), now.command().until());
+    EndAppointmentForm form = new EndAppointmentForm(status, view, scenes.caller());
+    assertThat(TestPageRenderer.submitted(form.flow(), FormData.empty()))
+        .contains("Select when", "Select why");
+    FormData now = formData("when", "now", "because", "left");
+    assertEquals(Optional.empty(), form.command(now).until());
     ListRows.WorkRow due =
         new ListRows.WorkRow(
             "T-7", "Case T-7", "Notify", "R-1", "Council", CasePageFixture.NOW, false, false);
     UncoveredWorkSection left =
         UncoveredWorkSection.of(
             new ListRows.LeftVacant(List.of("Nobody is <b>."), List.of(due)), scenes.caller());
-    String check = render("end-check", scenes.caller(), now.page(left, List.of()));
+    String check =
+        TestPageRenderer.submitted(form.flow().preview(data -> form.preview(data, left)), now);
     assertTrue(check.contains("Immediately"), check);
     assertTrue(check.contains("Nobody is &lt;b&gt;."), check);
     assertTrue(check.contains("/cases/T-7\">Notify</a>"), check);
     assertFalse(
-        render("end-check", scenes.caller(), now.page(UncoveredWorkSection.none(), List.of()))
+        TestPageRenderer.submitted(
+                form.flow().preview(data -> form.preview(data, UncoveredWorkSection.none())), now)
             .contains("These will be left vacant"));
-    EndAppointmentForm day =
-        new EndAppointmentForm(
-            status,
-            view,
-            scenes.caller(),
-            formData(
-                "when",
-                "day",
-                "because",
-                "term_over",
-                "until-day",
-                "31",
-                "until-month",
-                "3",
-                "until-year",
-                "2026",
-                "reason",
-                "x"));
+    FormData day =
+        formData(
+            "when",
+            "day",
+            "because",
+            "term_over",
+            "until-day",
+            "31",
+            "until-month",
+            "3",
+            "until-year",
+            "2026",
+            "reason",
+            "x");
     assertEquals(
         new AppointmentCommand.EndAppointment(
             "a1",
             Optional.of(LocalDate.of(2026, 3, 31)),
             AppointmentEnded.Because.TERM_OVER,
             Optional.of("x")),
-        day.command());
+        form.command(day));
   }
 
   @Test

@@ -126,4 +126,8 @@ public record Caller(
   public boolean maySeeAccessLog() {
     return inBusinessUnit || scrutineer;
   }
+
+  public boolean canManageCalendar() {
+    return inBusinessUnit();
+  }
 }

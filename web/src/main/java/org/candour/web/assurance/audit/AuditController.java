@@ -47,7 +47,7 @@ public class AuditController extends AbstractAuditController {
       @QueryParam("grade") @DefaultValue("") String grade,
       @QueryParam("done") @Nullable String done) {
     AuditView view = open();
-    return pages.show(
+    return PageResponses.show(
         view.caseView().isLimited() ? "audit/request.vm" : "audit/audit.vm",
         frame(view, view.caseView().title() + ": audit", List.of(), done),
         AuditPage.of(view, grade));
@@ -63,7 +63,7 @@ public class AuditController extends AbstractAuditController {
             .filter(each -> view.readsAll() && (id.isEmpty() || each.id().equals(id)))
             .findFirst()
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "audit/answers.vm",
         frame(view, view.caseView().title() + ": answers", List.of(), null),
         AuditAnswersPage.of(view, question));
@@ -82,9 +82,8 @@ public class AuditController extends AbstractAuditController {
   @POST
   @Path("questions")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveQuestions(MultivaluedMap<String, String> sent) {
+  public Response saveQuestions(FormData form) {
     AuditView view = openAsLead();
-    FormData form = new FormData(sent);
     List<FieldError> errors = AuditQuestionsPage.validate(view, form);
     if (!errors.isEmpty()) {
       return showQuestions(REFUSED, view, form, errors, null);
@@ -136,7 +135,7 @@ public class AuditController extends AbstractAuditController {
                         matter.title() + " (" + matter.reference() + ")",
                         false))
             .toList();
-    return pages.show(
+    return PageResponses.show(
         status,
         "audit/questions.vm",
         frame(view, "Audit questions", errors, done),
@@ -158,10 +157,8 @@ public class AuditController extends AbstractAuditController {
 
   @POST
   @Path("subjects/{subject}")
-  public Response saveSubject(
-      @PathParam("subject") String subject, MultivaluedMap<String, String> sent) {
+  public Response saveSubject(@PathParam("subject") String subject, FormData form) {
     AuditView view = openAsLead();
-    FormData form = new FormData(sent);
     DateInput born = DateInput.read(AuditFields.BORN, form);
     if (born.errors().isPresent()) {
       return showSubject(
@@ -198,7 +195,7 @@ public class AuditController extends AbstractAuditController {
     if (!view.audit().rules().hasSubjects()) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "audit/subject.vm",
         frame(view, "Subject of the audit", errors, done),
@@ -224,9 +221,8 @@ public class AuditController extends AbstractAuditController {
   @POST
   @Path("concerns")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveConcern(MultivaluedMap<String, String> sent) {
+  public Response saveConcern(FormData form) {
     AuditView view = open();
-    FormData form = new FormData(sent);
     Optional<Long> sequence =
         Optional.of(form.text(AuditConcernsPage.CONCERN))
             .filter(text -> text.matches("[0-9]{1,9}"))
@@ -264,7 +260,7 @@ public class AuditController extends AbstractAuditController {
 
   private Response showConcerns(
       int status, AuditView view, FormData form, List<FieldError> errors, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "audit/concerns.vm",
         frame(view, "Urgent concerns", errors, done),

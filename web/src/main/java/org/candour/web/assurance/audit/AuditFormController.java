@@ -8,7 +8,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -44,12 +44,9 @@ public class AuditFormController extends AbstractAuditController {
   @Path("forms/{agency}/{subject}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response answer(
-      @PathParam("agency") String agency,
-      @PathParam("subject") String subject,
-      MultivaluedMap<String, String> sent) {
+      @PathParam("agency") String agency, @PathParam("subject") String subject, FormData form) {
     AuditFormView view = open(agency, subject);
     Audit audit = view.of().audit();
-    FormData form = new FormData(sent);
     List<FieldError> errors = AuditFormPage.validate(audit, form);
     if (!errors.isEmpty()) {
       return show(REFUSED, view, false, form, errors, null);
@@ -87,11 +84,9 @@ public class AuditFormController extends AbstractAuditController {
   @POST
   @Path("moderation/{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response moderate(
-      @PathParam("agency") String agency, MultivaluedMap<String, String> sent) {
+  public Response moderate(@PathParam("agency") String agency, FormData form) {
     AuditFormView view = openToModerate(agency);
     Audit audit = view.of().audit();
-    FormData form = new FormData(sent);
     return execute(
         view.of(),
         new AuditCommand.ModerateAudit(agency, AuditFormPage.given(audit, form)),
@@ -121,7 +116,7 @@ public class AuditFormController extends AbstractAuditController {
       FormData form,
       List<FieldError> errors,
       @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         moderating ? "audit/moderation.vm" : "audit/form.vm",
         frame(

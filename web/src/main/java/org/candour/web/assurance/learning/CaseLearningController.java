@@ -10,7 +10,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -64,10 +63,10 @@ public class CaseLearningController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields) {
+  public Response send(FormData fields) {
     CaseLearning learning = open();
     return form(learning)
-        .map(form -> submit(learning, form, new FormData(fields)))
+        .map(form -> submit(learning, form, fields))
         .orElseGet(() -> PageResponses.redirectTo(tabUrl(learning), FlashMessage.FORM_UNAVAILABLE));
   }
 
@@ -131,7 +130,7 @@ public class CaseLearningController extends AbstractController {
   }
 
   private Response tab(CaseLearning learning, String banner) {
-    return pages.show(
+    return PageResponses.show(
         "learning/tab.vm",
         CaseHeader.subpage(learning.caseView(), "Learning").withBanner(banner),
         CaseLearningPage.of(learning, path -> InvitationLinkPage.absoluteUrl(path, request)));
@@ -144,7 +143,7 @@ public class CaseLearningController extends AbstractController {
       FormData data,
       List<FieldError> errors) {
     CaseView view = learning.caseView();
-    return pages.show(
+    return PageResponses.show(
         status,
         "learning/form.vm",
         CaseHeader.subpage(view, form.heading()).failing(!errors.isEmpty()),

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.assurance.learning.LearningLibrary;
@@ -55,7 +54,7 @@ public class LearningController extends AbstractController {
         learningService
             .library(user(), filter, page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1)
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "learning/library.vm",
         Page.of(library.caller(), MenuSection.LEARNING, "Learning"),
         LibraryPage.of(library, filter));
@@ -65,7 +64,7 @@ public class LearningController extends AbstractController {
   @Path("shared")
   public Response list() {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "learning/shared-list.vm",
         Page.of(caller, MenuSection.LEARNING, "Bulletins and events"),
         SharedListPage.of(caller, sharingService.list(caller.user()).orElse(List.of())));
@@ -80,10 +79,8 @@ public class LearningController extends AbstractController {
 
   @POST
   @Path("shared/{learningItem}")
-  public Response answer(
-      @PathParam("learningItem") String id, MultivaluedMap<String, String> fields) {
+  public Response answer(@PathParam("learningItem") String id, FormData form) {
     SharedLearning item = open(id);
-    FormData form = new FormData(fields);
     List<FieldError> errors = SharedLearningPage.validate(form);
     if (!errors.isEmpty()) {
       return page(422, item, form, errors, "");
@@ -112,7 +109,7 @@ public class LearningController extends AbstractController {
   private Response page(
       int status, SharedLearning item, FormData form, List<FieldError> errors, String banner) {
     SharedLearningPage page = SharedLearningPage.of(item, form, errors);
-    return pages.show(
+    return PageResponses.show(
         status,
         "learning/shared.vm",
         Page.of(item.caller(), MenuSection.LEARNING, page.heading())

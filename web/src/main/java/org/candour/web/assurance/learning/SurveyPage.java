@@ -8,12 +8,12 @@ import org.candour.application.assurance.learning.SurveyService;
 import org.candour.domain.form.Field;
 import org.candour.web.common.Page;
 import org.candour.web.common.PublicFrame;
-import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
  * View model of a course survey, for a person who is not signed in.

@@ -8,15 +8,14 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.PublicPage;
-import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**
@@ -46,8 +45,7 @@ public class SurveyResource {
   @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   @RateLimited(RateLimit.SIGN_IN)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response reply(MultivaluedMap<String, String> fields) {
-    FormData form = new FormData(fields);
+  public Response reply(FormData form) {
     return respond(
         SurveyPage.of(surveyService.reply(partnership, secret, SurveyPage.answers(form)), form));
   }

@@ -24,6 +24,7 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 import org.candour.web.reporting.comparison.ComparisonPage;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 import org.candour.web.reporting.comparison.ReportingPeriodChoice;
@@ -48,7 +49,7 @@ public class ComparisonController extends AbstractController {
       @QueryParam("type") @DefaultValue("") String type) {
     PersonId person = account();
     Years period = Years.parse(received, years, today()).orElse(Years.standard(today()));
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/comparison.vm",
         WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare partnerships"),
         ComparisonPage.of(
@@ -66,7 +67,7 @@ public class ComparisonController extends AbstractController {
       throw new NotFoundException();
     }
     ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today());
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/compare.vm",
         WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare stages and concerns"),
         PartnershipComparisonPage.of(
@@ -85,14 +86,14 @@ public class ComparisonController extends AbstractController {
             .orElseThrow(NotFoundException::new);
     ScrutinyHomePage page =
         ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison, false), today());
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/home.vm", WorkspaceUrls.page(WorkspaceUrls.HOME, page.heading()), page);
   }
 
   @GET
   @Path("audits")
   public Response audits() {
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/audits.vm",
         WorkspaceUrls.page(WorkspaceUrls.AUDITS, "Audits"),
         ScrutinyAuditListPage.of(workspaces(), List.of(), today(), List.of()));
@@ -101,7 +102,7 @@ public class ComparisonController extends AbstractController {
   @GET
   @Path("recommendations")
   public Response recommendations() {
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/recommendations.vm",
         WorkspaceUrls.page(WorkspaceUrls.RECOMMENDATIONS, "Recommendations"),
         ScrutinyAuditListPage.of(workspaces(), List.of(), today(), List.of()));
@@ -110,7 +111,7 @@ public class ComparisonController extends AbstractController {
   @GET
   @Path("diary")
   public Response diary(@QueryParam("done") @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/diary.vm",
         WorkspaceUrls.page(WorkspaceUrls.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
         DiaryPage.of(workspaces(), today()));

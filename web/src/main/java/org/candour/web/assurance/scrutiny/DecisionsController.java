@@ -24,6 +24,7 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 
 /**
  * Lists the reviews that the comparison counted in one partnership and that the reader may open.
@@ -70,7 +71,7 @@ public class DecisionsController extends AbstractController {
                                 && PartnershipFigures.onTime(review).equals(Optional.of(false))))
                 .map(review -> row(caller, review))
                 .toList());
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/decisions.vm",
         WorkspaceUrls.page(caller, page.heading(), Link.to("Compare", WorkspaceUrls.COMPARE)),
         page);

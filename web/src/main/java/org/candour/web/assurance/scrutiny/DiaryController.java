@@ -83,9 +83,8 @@ public class DiaryController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(MultivaluedMap<String, String> sent) {
+  public Response save(FormData form) {
     ScrutinyWorkspace workspace = workspace();
-    FormData form = new FormData(sent);
     Optional<Long> sequence =
         Optional.of(form.text(ENTRY)).filter(text -> text.matches("[0-9]{1,9}")).map(Long::valueOf);
     if (form.is("do", "remove")) {
@@ -159,7 +158,7 @@ public class DiaryController extends AbstractController {
     if (!form.text(MEETING).isEmpty() && meetings.stream().noneMatch(Question.Pick::picked)) {
       meetings.add(new Question.Pick(form.text(MEETING), "The meeting already chosen", true));
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/diary-entry.vm",
         WorkspaceUrls.page(workspace.caller(), "Diary entry", Link.to("Diary", WorkspaceUrls.DIARY))

@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.assurance.scrutiny.SampleView;
@@ -48,9 +47,8 @@ public class SamplesController extends AbstractController {
 
   @POST
   @RateLimited(RateLimit.COMPARISON)
-  public Response draw(MultivaluedMap<String, String> sent) {
+  public Response draw(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     SampleForm form = form(caller, formData, false);
     if (!form.errors().isEmpty()) {
       return show(422, form, form.errors());
@@ -73,7 +71,7 @@ public class SamplesController extends AbstractController {
     SampleView view =
         scrutinyService.sample(caller.user(), sequence).orElseThrow(NotFoundException::new);
     SamplePage page = SamplePage.of(view, caller);
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/sample.vm",
         ScrutinyUrls.page(caller, page.title())
             .withBreadcrumbs(
@@ -91,7 +89,7 @@ public class SamplesController extends AbstractController {
     Caller caller = form.caller();
     List<SampleView.Row> rows =
         scrutinyService.samples(caller.user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/samples.vm",
         ScrutinyUrls.page(caller, "Audit samples").failing(!errors.isEmpty()),

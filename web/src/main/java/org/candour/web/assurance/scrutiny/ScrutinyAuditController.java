@@ -66,8 +66,7 @@ public class ScrutinyAuditController extends AbstractController {
   }
 
   @POST
-  public Response begin(MultivaluedMap<String, String> sent) {
-    FormData form = new FormData(sent);
+  public Response begin(FormData form) {
     return OutcomePage.of(
         audits()
             .begin(
@@ -81,7 +80,7 @@ public class ScrutinyAuditController extends AbstractController {
   private Response showList(int status, TenantUser user, List<FieldError> errors) {
     ScrutinyWorkspace workspace = audits().workspace(user).orElseThrow(NotFoundException::new);
     Caller caller = workspace.caller();
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/audits.vm",
         WorkspaceUrls.page(caller, "Audits").failing(!errors.isEmpty()),
@@ -113,9 +112,8 @@ public class ScrutinyAuditController extends AbstractController {
   @POST
   @Path("{reference}")
   @RateLimited(RateLimit.COMPARISON)
-  public Response sample(MultivaluedMap<String, String> sent) {
+  public Response sample(FormData data) {
     ScrutinyAuditView audit = audits().view(user(), reference).orElseThrow(NotFoundException::new);
-    FormData data = new FormData(sent);
     SampleForm form = new SampleForm(audit.caller(), data, today(), false);
     if (!form.errors().isEmpty()) {
       return showAudit(422, audit, form, form.errors(), null);
@@ -146,7 +144,7 @@ public class ScrutinyAuditController extends AbstractController {
       SampleForm form,
       List<FieldError> errors,
       @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/audit.vm",
         WorkspaceUrls.page(audit.caller(), title(audit))
@@ -182,11 +180,9 @@ public class ScrutinyAuditController extends AbstractController {
   @POST
   @Path("{reference}/worksheets/{place: \\d{1,9}}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveWorksheet(
-      @PathParam("place") int position, MultivaluedMap<String, String> sent) {
+  public Response saveWorksheet(@PathParam("place") int position, FormData form) {
     Worksheet sheet =
         audits().worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
-    FormData form = new FormData(sent);
     FormAnswers answers = FormAnswers.read(FormAnswers.ANSWER, WorksheetPage.fields(sheet), form);
     if (!answers.errors().isEmpty()) {
       return showWorksheet(422, sheet, form, answers.errors(), null);
@@ -235,7 +231,7 @@ public class ScrutinyAuditController extends AbstractController {
 
   private Response showWorksheet(
       int status, Worksheet sheet, FormData form, List<FieldError> errors, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/worksheet.vm",
         below(sheet.audit(), "Worksheet for " + sheet.reference())
@@ -259,8 +255,7 @@ public class ScrutinyAuditController extends AbstractController {
   @POST
   @Path("{reference}/report")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveReport(MultivaluedMap<String, String> sent) {
-    FormData form = new FormData(sent);
+  public Response saveReport(FormData form) {
     long revision =
         form.text("revision").matches("[0-9]{1,9}") ? Long.parseLong(form.text("revision")) : -1;
     boolean submit = form.is("do", "submit");
@@ -299,7 +294,7 @@ public class ScrutinyAuditController extends AbstractController {
   }
 
   private Response showReport(int status, ScrutinyReportPage page, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/report.vm",
         below(page.report().audit(), "Audit report")

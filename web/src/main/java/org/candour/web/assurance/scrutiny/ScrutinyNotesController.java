@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseService;
@@ -39,10 +38,9 @@ public class ScrutinyNotesController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(MultivaluedMap<String, String> form) {
+  public Response write(FormData formData) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    FormData formData = new FormData(form);
     ScrutinyNoteForm scrutinyNoteForm = new ScrutinyNoteForm(formData);
     if (!scrutinyNoteForm.errors().isEmpty()) {
       return show(422, view, formData, scrutinyNoteForm.errors(), "");
@@ -67,7 +65,7 @@ public class ScrutinyNotesController extends AbstractController {
 
   private Response show(
       int status, CaseView view, FormData formData, List<FieldError> errors, String banner) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "scrutiny/notes.vm",
         CaseHeader.subpage(view, view.title() + ": scrutiny")

@@ -20,6 +20,7 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 import org.candour.web.reporting.comparison.ReportingPeriodChoice;
 
 /** Lists the reviews behind a partnership's figures. */
@@ -42,7 +43,7 @@ public class ScrutinyReviewsController extends AbstractController {
     List<ReviewFigures> all =
         scrutiny.reviews(caller.user(), period.period()).orElseThrow(NotFoundException::new);
     List<Link> periods = period.links(ScrutinyUrls.reviews(caller), today);
-    return pages.show(
+    return PageResponses.show(
         "scrutiny/reviews.vm",
         ScrutinyUrls.page(caller, "Scrutiny"),
         ScrutinyReviewsPage.of(all, caller, period, periods, show));

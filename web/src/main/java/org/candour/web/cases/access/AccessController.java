@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
@@ -69,9 +68,8 @@ public class AccessController extends AbstractController {
   /** Handles one submitted form, such as a response to a request or a conflict of interest. */
   @POST
   @Path(FORMS)
-  public Response submit(@PathParam("what") String what, MultivaluedMap<String, String> sent) {
+  public Response submit(@PathParam("what") String what, FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     AccessForm form = new AccessForm(what, formData);
     List<FieldError> errors = form.errors();
     if (!errors.isEmpty()) {
@@ -97,7 +95,7 @@ public class AccessController extends AbstractController {
   private Response show(
       int status, Caller caller, FormData formData, List<FieldError> errors, String banner) {
     AccessView view = view(caller);
-    return pages.show(
+    return PageResponses.show(
         status,
         "access/access.vm",
         CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case")

@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +41,8 @@ public class AccessRequestController extends AbstractController {
   }
 
   @POST
-  public Response requestAccess(MultivaluedMap<String, String> sent) {
+  public Response requestAccess(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     List<FieldError> errors =
         new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
     if (formData.text(AccessRequestPage.REASON).isEmpty()) {
@@ -77,7 +75,7 @@ public class AccessRequestController extends AbstractController {
   }
 
   private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "access/ask.vm",
         Page.of(caller, MenuSection.CASES, "Request access to a case")

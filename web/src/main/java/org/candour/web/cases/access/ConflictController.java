@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
@@ -39,10 +38,9 @@ public class ConflictController extends AbstractController {
   }
 
   @POST
-  public Response declare(MultivaluedMap<String, String> sent) {
+  public Response declare(FormData formData) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    FormData formData = new FormData(sent);
     List<FieldError> errors = CommandOptionFields.checkLength(REASON, formData);
     if (!errors.isEmpty()) {
       return show(422, view, formData, errors);
@@ -66,7 +64,7 @@ public class ConflictController extends AbstractController {
   private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
-    return pages.show(
+    return PageResponses.show(
         status,
         "access/conflict.vm",
         CaseHeader.subpage(view, "Declare a conflict of interest").failing(!errors.isEmpty()),

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -56,10 +55,9 @@ public class DeclarationController extends AbstractController {
   }
 
   @POST
-  public Response declare(MultivaluedMap<String, String> sent) {
+  public Response declare(FormData formData) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    FormData formData = new FormData(sent);
     Set<String> declared = Set.copyOf(formData.all(FIELD));
     Optional<PersonId> other = otherPerson(view);
     if (declared.isEmpty()
@@ -110,7 +108,7 @@ public class DeclarationController extends AbstractController {
     if (DeclarationPage.required(view, other).isEmpty()) {
       return PageResponses.redirectTo(returnUrl(view));
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "access/declare.vm",
         CaseHeader.subpage(view, "Declare any interests")

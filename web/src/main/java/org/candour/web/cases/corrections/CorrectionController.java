@@ -59,8 +59,7 @@ public class CorrectionController extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
+  public Response send(FormData formData) {
     CorrectionForm form = form(formData);
     Caller caller = form.view().caller();
     List<FieldError> errors = form.errors();
@@ -91,7 +90,7 @@ public class CorrectionController extends AbstractController {
   }
 
   private Response show(int status, String stage, CorrectionForm form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "cases/corrections/" + stage + ".vm",
         CaseHeader.subpage(form.view(), "Correct an entry").failing(!errors.isEmpty()),

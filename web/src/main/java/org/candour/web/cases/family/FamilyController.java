@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +74,7 @@ public class FamilyController extends AbstractController {
     if (view.isLimited() || !view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
     }
-    return pages.show(
+    return PageResponses.show(
         template,
         CaseHeader.subpage(view, title).withBanner(FlashMessage.textFor(done)),
         FamilyPage.of(
@@ -99,9 +98,8 @@ public class FamilyController extends AbstractController {
 
   @POST
   @Path("add")
-  public Response add(MultivaluedMap<String, String> sent) {
-    FamilyMemberForm form =
-        new FamilyMemberForm(openToChange(), Optional.empty(), new FormData(sent));
+  public Response add(FormData sent) {
+    FamilyMemberForm form = new FamilyMemberForm(openToChange(), Optional.empty(), sent);
     return save(
         form, form.submitted().is("then", "add") ? "/add" : "", FlashMessage.RELATIVE_ADDED);
   }
@@ -119,10 +117,10 @@ public class FamilyController extends AbstractController {
 
   @POST
   @Path("members/{member}")
-  public Response change(@PathParam("member") String member, MultivaluedMap<String, String> sent) {
+  public Response change(@PathParam("member") String member, FormData sent) {
     CaseView view = openToChange();
     return save(
-        new FamilyMemberForm(view, Optional.of(find(view, member)), new FormData(sent)),
+        new FamilyMemberForm(view, Optional.of(find(view, member)), sent),
         "",
         FlashMessage.FAMILY_CHANGED);
   }
@@ -146,7 +144,7 @@ public class FamilyController extends AbstractController {
 
   private Response showForm(
       int status, FamilyMemberForm form, List<FieldError> errors, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "family/member.vm",
         CaseHeader.subpage(form.view(), form.title())
@@ -163,10 +161,10 @@ public class FamilyController extends AbstractController {
 
   @POST
   @Path("members/{member}/remove")
-  public Response remove(@PathParam("member") String member, MultivaluedMap<String, String> sent) {
+  public Response remove(@PathParam("member") String member, FormData sent) {
     CaseView view = openToChange();
     return OutcomePage.of(
-        execute(view, new FamilyCommand.RemoveRelative(member), new FormData(sent)),
+        execute(view, new FamilyCommand.RemoveRelative(member), sent),
         removed -> PageResponses.redirectTo(FamilyPage.url(view), FlashMessage.RELATIVE_REMOVED),
         (status, reasons) ->
             showRemoval(
@@ -181,7 +179,7 @@ public class FamilyController extends AbstractController {
     if (relative.isSubject()) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "family/remove.vm",
         CaseHeader.subpage(view, "Remove a family member").failing(!errors.isEmpty()),

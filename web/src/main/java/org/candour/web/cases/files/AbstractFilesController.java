@@ -23,7 +23,7 @@ public abstract class AbstractFilesController extends AbstractController {
       return PageResponses.redirectTo(FilesPageLayout.of(view).parentUrl() + "/declare");
     }
     FilesPageLayout layout = FilesPageLayout.of(view, target);
-    return pages.show(
+    return PageResponses.show(
         layout.template(),
         layout.page().withBanner(FlashMessage.textFor(done)),
         FilesPage.of(view, layout, to).replacing(replaces));

@@ -33,11 +33,11 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.SessionExpiryView;
-import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
 

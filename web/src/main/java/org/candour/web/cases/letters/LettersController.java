@@ -26,7 +26,7 @@ public class LettersController extends AbstractController {
         .of(view.caller().user(), reference)
         .map(
             lettersView ->
-                pages.show(
+                PageResponses.show(
                     "letters/letters.vm",
                     CaseHeader.subpage(view, "Letters"),
                     LettersPage.of(lettersView)))

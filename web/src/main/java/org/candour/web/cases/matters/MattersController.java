@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +49,7 @@ public class MattersController extends AbstractController {
   @GET
   public Response registers() {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "matters/business.vm",
         Page.of(caller, MenuSection.BUSINESS, "Business"),
         MattersPage.of(caller, matterService.registers(caller.user())));
@@ -65,7 +64,7 @@ public class MattersController extends AbstractController {
     MatterRegister register =
         matterService.register(user(), type).orElseThrow(NotFoundException::new);
     int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
-    return pages.show(
+    return PageResponses.show(
         "matters/register.vm",
         Page.of(register.caller(), MenuSection.BUSINESS, register.name())
             .withBreadcrumbs(business()),
@@ -85,10 +84,9 @@ public class MattersController extends AbstractController {
   @Path("{register}/open")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response open(@PathParam("register") String id, MultivaluedMap<String, String> sent) {
+  public Response open(@PathParam("register") String id, FormData formData) {
     Caller caller = caller();
     ReviewType type = type(caller, id);
-    FormData formData = new FormData(sent);
     FormAnswers answers = FormAnswers.of(type.referral().questions(), formData);
     List<FieldError> errors = new ArrayList<>(answers.errors());
     errors.addAll(CommandOptionFields.validate(formData));
@@ -139,7 +137,7 @@ public class MattersController extends AbstractController {
   private Response show(
       int status, Caller caller, ReviewType type, FormData formData, List<FieldError> errors) {
     OpenMatterPage page = OpenMatterPage.of(caller, type, formData, errors);
-    return pages.show(
+    return PageResponses.show(
         status,
         "matters/open.vm",
         Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())

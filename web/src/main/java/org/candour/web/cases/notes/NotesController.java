@@ -8,7 +8,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -56,9 +55,8 @@ public class NotesController extends AbstractController {
    */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> form) {
+  public Response send(FormData formData) {
     CaseView view = openCase();
-    FormData formData = new FormData(form);
     List<PrivateNote> notes = noteService.list(view.caller().user(), reference).orElseGet(List::of);
     if (formData.is("do", "share")) {
       return share(view, notes, formData);
@@ -133,7 +131,7 @@ public class NotesController extends AbstractController {
       FormData formData,
       List<FieldError> errors,
       @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "notes/notes.vm",
         CaseHeader.subpage(view, "Notes")

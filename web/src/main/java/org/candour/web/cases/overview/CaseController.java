@@ -80,11 +80,11 @@ public class CaseController extends AbstractController {
     return matterPage(view)
         .map(
             matter ->
-                pages.show(
+                PageResponses.show(
                     "matters/matter.vm",
                     CaseHeader.subpage(view, view.title()).withBanner(frame.banner()),
                     matter.with(page, view)))
-        .orElseGet(() -> pages.show("cases/case.vm", frame, page));
+        .orElseGet(() -> PageResponses.show("cases/case.vm", frame, page));
   }
 
   private Optional<MatterPage> matterPage(CaseView view) {
@@ -119,8 +119,9 @@ public class CaseController extends AbstractController {
     return matterPage(view)
         .map(
             matter ->
-                pages.show("matters/request.vm", layout, new MatterPage.Limited(matter, page)))
-        .orElseGet(() -> pages.show("cases/limited.vm", layout, page));
+                PageResponses.show(
+                    "matters/request.vm", layout, new MatterPage.Limited(matter, page)))
+        .orElseGet(() -> PageResponses.show("cases/limited.vm", layout, page));
   }
 
   /** Shows every step of the case's reviews. */
@@ -164,7 +165,7 @@ public class CaseController extends AbstractController {
   private Response showSubpage(String template, String title, Function<CaseView, Record> page) {
     CaseView view = openCase();
     return view.toDeclare().isEmpty()
-        ? pages.show(
+        ? PageResponses.show(
             "cases/" + template + ".vm",
             CaseHeader.subpage(view, view.title() + ": " + title),
             page.apply(view))
@@ -179,7 +180,7 @@ public class CaseController extends AbstractController {
     if (!view.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view, done);
     }
-    return pages.show(
+    return PageResponses.show(
         "cases/history.vm",
         CaseHeader.subpage(view, view.title() + ": history").withBanner(FlashMessage.textFor(done)),
         HistoryPage.of(view));

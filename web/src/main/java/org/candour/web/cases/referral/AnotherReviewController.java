@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +55,7 @@ public class AnotherReviewController extends AbstractController {
                 view.assessment().reviews().stream()
                     .map(r -> r.type().id())
                     .collect(Collectors.toSet())));
-    return pages.show(
+    return PageResponses.show(
         "cases/referral/types.vm", CaseHeader.subpage(view, "Open another review"), page);
   }
 
@@ -72,10 +71,9 @@ public class AnotherReviewController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
-  public Response send(@PathParam("type") String type, MultivaluedMap<String, String> sent) {
+  public Response send(@PathParam("type") String type, FormData formData) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    FormData formData = new FormData(sent);
     ReferralForm form = form(view, type, formData);
     List<FieldError> errors = form.errors();
     FormStage stage = FormStage.of(formData, errors);
@@ -101,7 +99,7 @@ public class AnotherReviewController extends AbstractController {
 
   private Response show(
       int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "cases/referral/" + stage.template() + ".vm",
         CaseHeader.subpage(form.into().orElseThrow(), "Open: " + form.type().name())

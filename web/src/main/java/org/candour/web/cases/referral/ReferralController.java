@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ public class ReferralController extends AbstractController {
   @GET
   public Response types() {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "cases/referral/types.vm",
         Page.of(caller, MenuSection.REFER, "Refer a case"),
         new ReviewTypeChoicePage("", "", ReviewTypeOption.of(caller, url(caller))));
@@ -74,9 +73,8 @@ public class ReferralController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
-  public Response send(@PathParam("type") String type, MultivaluedMap<String, String> sent) {
+  public Response send(@PathParam("type") String type, FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     ReferralForm form = form(caller, type, formData);
     List<FieldError> errors = new ArrayList<>(form.errors());
     form.family()
@@ -100,7 +98,7 @@ public class ReferralController extends AbstractController {
 
   private Response show(
       int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "cases/referral/" + stage.template() + ".vm",
         Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())

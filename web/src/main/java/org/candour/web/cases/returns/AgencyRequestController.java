@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -95,12 +94,11 @@ public class AgencyRequestController extends AbstractController {
   /** Requests or chases returns, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData form) {
     CaseView view = open();
     if (!view.caller().inBusinessUnit()) {
       throw new NotFoundException();
     }
-    FormData form = new FormData(sent);
     RequestTarget target = target(view, form);
     return form.is("do", "remind") || form.is("do", "add-contact")
         ? chase(view, target, form)
@@ -221,7 +219,7 @@ public class AgencyRequestController extends AbstractController {
                 form.form(),
                 errors)
             .build();
-    return pages.show(
+    return PageResponses.show(
         status,
         "returns/ask.vm",
         CaseHeader.subpage(view, "Request agency returns").failing(!errors.isEmpty()),
@@ -235,7 +233,7 @@ public class AgencyRequestController extends AbstractController {
       Set<String> agencies,
       FormData form,
       List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "returns/chase.vm",
         CaseHeader.subpage(view, "Chase returns").failing(!errors.isEmpty()),

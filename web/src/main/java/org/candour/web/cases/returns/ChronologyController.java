@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,9 +106,8 @@ public class ChronologyController extends AbstractController {
   /** Adds, edits or removes an entry, or answers "none", according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(MultivaluedMap<String, String> form) {
+  public Response write(FormData formData) {
     TenantUser user = user();
-    FormData formData = new FormData(form);
     ReturnView view = open(user);
     Optional<DraftChronology> asked = DraftChronology.of(view);
     if (asked.isEmpty()) {
@@ -221,7 +219,7 @@ public class ChronologyController extends AbstractController {
       FormData formData,
       List<FieldError> errors,
       @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "returns/chronology.vm",
         CaseHeader.subpage(draftChronology.view().inCase(), draftChronology.field().label())

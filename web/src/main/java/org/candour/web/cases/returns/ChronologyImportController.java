@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.cases.returns.ReturnLocator;
@@ -61,13 +60,13 @@ public class ChronologyImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response read(MultivaluedMap<String, String> form, @Context HttpServletRequest http) {
+  public Response read(FormData form, @Context HttpServletRequest http) {
     ReturnView view = open();
     return flow(view)
         .map(
             flow ->
                 flow.submit(
-                    new FormData(form),
+                    form,
                     UploadedFormFile.of(http),
                     saved ->
                         PageResponses.redirectTo(flow.wording().back(), FlashMessage.CHRONOLOGY)))
@@ -101,7 +100,7 @@ public class ChronologyImportController extends AbstractController {
   }
 
   private Response show(int status, ReturnView view, ImportPage page) {
-    return pages.show(
+    return PageResponses.show(
         status,
         ImportFlow.TEMPLATE,
         CaseHeader.subpage(view.inCase(), TITLE).failing(status != 200),

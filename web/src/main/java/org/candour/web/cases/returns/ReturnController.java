@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -108,7 +107,7 @@ public class ReturnController extends AbstractController {
         .filter(option -> view.sent().isEmpty())
         .map(
             option ->
-                pages.show(
+                PageResponses.show(
                     "returns/nil.vm",
                     frame(user, view, "Send a nil return?"),
                     NilReturnPage.of(view, option, files(user, view.at()))))
@@ -122,10 +121,9 @@ public class ReturnController extends AbstractController {
   @POST
   @Path("{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(@PathParam("agency") String agency, MultivaluedMap<String, String> form) {
+  public Response write(@PathParam("agency") String agency, FormData formData) {
     TenantUser user = user();
     ReturnView view = open(user, agency);
-    FormData formData = new FormData(form);
     ReturnForm returnForm = new ReturnForm(view, formData);
     if (!formData.text(NIL).isEmpty()) {
       return saveAndRedirect(user, returnForm, confirmNilUrl(view, formData.text(NIL)));
@@ -269,7 +267,7 @@ public class ReturnController extends AbstractController {
       FormData formData,
       List<FieldError> errors,
       @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "returns/return.vm",
         frame(user, view, view.isReturn() ? "Your return" : view.duty().taskName())

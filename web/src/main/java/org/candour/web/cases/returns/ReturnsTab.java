@@ -20,7 +20,6 @@ import org.eclipse.microprofile.config.Config;
 public class ReturnsTab {
   @Inject ReturnRequestService returnRequestService;
   @Inject ReturnService returnService;
-  @Inject PageResponses pages;
   @Inject Config config;
 
   /** Returns whether this user's partnership sends emails. A practice area never does. */
@@ -32,7 +31,7 @@ public class ReturnsTab {
   Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {
     TenantUser user = view.caller().user();
     boolean businessUnit = view.caller().inBusinessUnit();
-    return pages.show(
+    return PageResponses.show(
         "returns/returns.vm",
         CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
         new ReturnsPageBuilder(

@@ -48,7 +48,7 @@ public class SentChronologyController extends AbstractController {
     return SentChronology.at(view, sequence)
         .map(
             sentChronology ->
-                pages.show(
+                PageResponses.show(
                     "returns/sent.vm",
                     CaseHeader.subpage(view, sentChronology.field().label()),
                     page(

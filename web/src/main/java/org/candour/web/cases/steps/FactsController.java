@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseService;
@@ -44,10 +43,9 @@ public class FactsController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(MultivaluedMap<String, String> form) {
+  public Response save(FormData formData) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    FormData formData = new FormData(form);
     FactsForm factsForm = new FactsForm(view, caller, formData);
     if (!factsForm.errors().isEmpty()) {
       return show(
@@ -65,7 +63,7 @@ public class FactsController extends AbstractController {
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "cases/steps/facts.vm",
         CaseHeader.subpage(view, "Case details").failing(!errors.isEmpty()),

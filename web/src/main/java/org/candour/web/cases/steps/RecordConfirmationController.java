@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseService;
@@ -41,9 +40,8 @@ public class RecordConfirmationController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response submit(MultivaluedMap<String, String> form) {
+  public Response submit(FormData formData) {
     CaseView view = openCase();
-    FormData formData = new FormData(form);
     RecordConfirmationForm filled = new RecordConfirmationForm(sequence, formData);
     if (!filled.errors().isEmpty()) {
       return show(422, view, formData, filled.errors());
@@ -65,7 +63,7 @@ public class RecordConfirmationController extends AbstractController {
     RecordConfirmationPage page =
         RecordConfirmationPage.of(view, sequence, formData, errors)
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "cases/steps/recorded.vm",
         CaseHeader.subpage(view, "Confirm the record of the meeting").failing(!errors.isEmpty()),

@@ -178,9 +178,8 @@ public class StepController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> form) {
+  public Response send(FormData formData) {
     CaseView view = openCase();
-    FormData formData = new FormData(form);
     if (act.equals(NOTICE)) {
       act = DO;
       return notice(view, formData);
@@ -244,12 +243,7 @@ public class StepController extends AbstractController {
     return ConcurrentEditNotice.isDoubleSubmit(view, reviewStepKey, formData)
         ? PageResponses.redirectTo(address, FlashMessage.RECORDED)
         : ConcurrentEditNotice.page(
-                pages,
-                CaseHeader.subpage(view, "Done already"),
-                view,
-                reviewStepKey,
-                address,
-                formData)
+                CaseHeader.subpage(view, "Done already"), view, reviewStepKey, address, formData)
             .orElseThrow(NotFoundException::new);
   }
 
@@ -259,7 +253,7 @@ public class StepController extends AbstractController {
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     StepPage page = requireForm(view, formData).page(errors, notice(view));
-    return pages.show(
+    return PageResponses.show(
         status,
         TEMPLATE,
         CaseHeader.subpage(view, page.heading()).failing(!errors.isEmpty()),

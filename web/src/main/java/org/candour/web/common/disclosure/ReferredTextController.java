@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.CommandOptions;
@@ -78,9 +77,8 @@ public class ReferredTextController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response confirm(MultivaluedMap<String, String> sent) {
+  public Response confirm(FormData form) {
     Caller caller = caller();
-    FormData form = new FormData(sent);
     return OutcomePage.of(
         referredTextService.confirm(
             caller.user(),
@@ -100,7 +98,7 @@ public class ReferredTextController extends AbstractController {
   private Response show(int status, Caller caller, List<FieldError> errors, @Nullable String done) {
     List<ReferredText> texts =
         referredTextService.list(caller.user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "disclosure/list.vm",
         Page.of(caller, MenuSection.WORK, TITLE)

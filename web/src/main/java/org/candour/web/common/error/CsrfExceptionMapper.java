@@ -8,7 +8,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import org.candour.http.Rejection;
 import org.candour.http.RejectionLog;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /** Maps a failed CSRF check to the "expired form" page, and logs the rejection. */
 @Provider

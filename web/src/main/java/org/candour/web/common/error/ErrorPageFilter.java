@@ -12,7 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
  * Replaces the container's default error responses, raised before a controller is reached, with the

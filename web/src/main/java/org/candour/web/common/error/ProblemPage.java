@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.http.RequestId;
 import org.candour.web.common.Page;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**

@@ -23,7 +23,7 @@ import org.candour.web.common.CsrfField;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.SessionExpiryView;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.EditFormStamper;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.common.savedforms.FormInputRestorer;

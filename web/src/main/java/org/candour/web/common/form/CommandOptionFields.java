@@ -35,6 +35,9 @@ public record CommandOptionFields(
   private static final String SEEN = "seen";
   private static final Set<String> BASES = Set.of("", "act", "report");
 
+  /** The reason for not following the procedure. */
+  public static final Control<String> OVERRIDE_REASON = Control.narrative(WHY, "The reason");
+
   /** Builds the view model. */
   public static CommandOptionFields of(
       FormData formData, boolean asksWhy, String seen, List<FieldError> errors) {

@@ -56,14 +56,9 @@ public record ConcurrentEditNotice(
 
   /** Returns the 409 page with the notice, or empty if nothing has been recorded for the step. */
   public static Optional<Response> page(
-      PageResponses pages,
-      Page page,
-      CaseView view,
-      ReviewStepKey step,
-      String href,
-      FormData formData) {
+      Page page, CaseView view, ReviewStepKey step, String href, FormData formData) {
     return of(view, step, href, formData)
-        .map(notice -> pages.show(CONFLICT, "form/quicker.vm", page.failing(true), notice));
+        .map(notice -> PageResponses.show(CONFLICT, "form/quicker.vm", page.failing(true), notice));
   }
 
   static Optional<ConcurrentEditNotice> of(

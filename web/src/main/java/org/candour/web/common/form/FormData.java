@@ -3,6 +3,7 @@ package org.candour.web.common.form;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,23 @@ public record FormData(MultivaluedMap<String, String> fields) {
   /** Returns empty form data, for a form that has not been submitted. */
   public static FormData empty() {
     return new FormData(new MultivaluedHashMap<>());
+  }
+
+  /** Returns a copy in which a field has this value. */
+  public FormData with(String name, String value) {
+    return with(name, List.of(value));
+  }
+
+  public FormData with(String name, List<String> values) {
+    MultivaluedMap<String, String> copy = new MultivaluedHashMap<>(fields);
+    copy.put(name, values);
+    return new FormData(copy);
+  }
+
+  public FormData with(String name, LocalDate day) {
+    return with(name + "-day", Integer.toString(day.getDayOfMonth()))
+        .with(name + "-month", Integer.toString(day.getMonthValue()))
+        .with(name + "-year", Integer.toString(day.getYear()));
   }
 
   /** Returns a field's text, normalised and stripped of surrounding whitespace. */

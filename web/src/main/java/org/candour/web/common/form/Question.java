@@ -1,8 +1,10 @@
 package org.candour.web.common.form;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.form.Field;
@@ -226,5 +228,34 @@ public record Question(
 
   private static Pick pick(String value, String label, String name, FormData formData) {
     return new Pick(value, label, formData.is(name, value));
+  }
+
+  /**
+   * Returns the settings of the control that draws this question, with further ones from its
+   * template.
+   */
+  public Map<String, Object> settings(Map<String, Object> further) {
+    Map<String, Object> settings =
+        new HashMap<>(Map.of("hint", hint, "error", error, "value", value, "optional", !required));
+    settings.putAll(
+        switch (kind) {
+          case "radios" ->
+              Map.of("class", "govuk-radios--small" + (isYesOrNo() ? " govuk-radios--inline" : ""));
+          case "day", "moment" -> Map.of("value", parts, "time", kind.equals("moment"));
+          case "narrative" -> Map.of("rows", 5);
+          case "money" ->
+              Map.of(
+                  "prefix",
+                  "£",
+                  "class",
+                  "govuk-input--width-10",
+                  "attributes",
+                  Map.of("inputmode", "decimal", "spellcheck", "false"));
+          case "number" ->
+              Map.of("class", "govuk-input--width-5", "attributes", Map.of("inputmode", "numeric"));
+          default -> Map.of();
+        });
+    settings.putAll(further);
+    return settings;
   }
 }

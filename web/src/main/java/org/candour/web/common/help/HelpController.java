@@ -9,6 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 
 /** Serves the user guide. It holds no partnership's data, so it needs no sign-in. */
@@ -27,6 +28,6 @@ public class HelpController extends AbstractController {
   @Path("{guide}")
   public Response topic(@PathParam("guide") String topic) {
     HelpPage help = HelpPage.of(topic).orElseThrow(NotFoundException::new);
-    return pages.show("help/help.vm", Page.plain(help.title()), help);
+    return PageResponses.show("help/help.vm", Page.plain(help.title()), help);
   }
 }

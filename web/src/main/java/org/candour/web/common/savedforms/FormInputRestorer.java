@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.web.common.HtmlEscapingHandler;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
  * Restores the input that a user had entered when their session ended or they left the page.

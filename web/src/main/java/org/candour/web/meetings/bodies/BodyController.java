@@ -17,6 +17,7 @@ import org.candour.application.meetings.business.BusinessService;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a body: its meeting programme, duties and standing agenda items. */
@@ -37,7 +38,7 @@ public class BodyController extends AbstractController {
             .of(caller.user(), body)
             .filter(bodyView -> !bodyView.body().isEmpty())
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "meetings/bodies/body.vm",
         BodyPage.layout(caller, BodyPage.name(view)).withBanner(FlashMessage.textFor(done)),
         BodyPage.of(view, caller, clock.instant())

@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
@@ -46,7 +45,7 @@ public class StandingDutyController extends AbstractController {
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "meetings/bodies/duties.vm",
         BodyPage.layout(caller, "Recurring tasks").withBanner(FlashMessage.textFor(done)),
         DutiesPage.of(dutyService.all(caller.user()), caller, clock.instant()));
@@ -63,9 +62,8 @@ public class StandingDutyController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("{duty}")
-  public Response done(@PathParam("duty") String duty, MultivaluedMap<String, String> sent) {
+  public Response done(@PathParam("duty") String duty, FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     DutyForm form = form(caller, duty, formData);
     List<FieldError> errors = CommandOptionFields.validate(formData);
     return errors.isEmpty()
@@ -88,15 +86,13 @@ public class StandingDutyController extends AbstractController {
   @POST
   @Path("{duty}/{place: \\d{1,9}}/back")
   public Response takeBack(
-      @PathParam("duty") String duty,
-      @PathParam("place") long sequence,
-      MultivaluedMap<String, String> sent) {
+      @PathParam("duty") String duty, @PathParam("place") long sequence, FormData sent) {
     Caller caller = caller();
     return OutcomePage.of(
         dutyService.withdraw(
             caller.user(),
             new DutyCommand.TakeBackDuty(duty, sequence),
-            CommandOptionFields.options(new FormData(sent))),
+            CommandOptionFields.options(sent)),
         view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK),
         (status, reasons) ->
             confirmWithdrawal(
@@ -108,7 +104,7 @@ public class StandingDutyController extends AbstractController {
   }
 
   private Response show(int status, Caller caller, DutyForm form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/bodies/done.vm",
         subpage(caller, "Complete a recurring task").failing(!errors.isEmpty()),
@@ -137,7 +133,7 @@ public class StandingDutyController extends AbstractController {
             .filter(l -> l.href().equals(action))
             .findFirst()
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/bodies/back.vm",
         subpage(caller, "Withdraw an entry").failing(!errors.isEmpty()),

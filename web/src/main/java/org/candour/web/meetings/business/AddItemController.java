@@ -6,13 +6,13 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -32,9 +32,8 @@ public class AddItemController extends AbstractBusinessController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response add(MultivaluedMap<String, String> sent) {
+  public Response add(FormData form) {
     BusinessView view = open();
-    FormData form = new FormData(sent);
     List<FieldError> errors = ItemFormPage.validate(view, form);
     return errors.isEmpty()
         ? execute(
@@ -51,7 +50,7 @@ public class AddItemController extends AbstractBusinessController {
     if (!view.contributes()) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/business/form.vm",
         layout(view, "Add an item").failing(!errors.isEmpty()),

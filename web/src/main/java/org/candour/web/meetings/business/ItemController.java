@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +31,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -55,7 +55,7 @@ public class ItemController extends AbstractBusinessController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     BusinessView view = open();
-    return pages.show(
+    return PageResponses.show(
         "meetings/business/item.vm",
         layout(view, "Agenda item").withBanner(FlashMessage.textFor(done)),
         page(view, FormData.empty(), List.of()));
@@ -64,9 +64,8 @@ public class ItemController extends AbstractBusinessController {
   /** Records an outcome or an interest, or withdraws an entry. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(MultivaluedMap<String, String> sent) {
+  public Response record(FormData form) {
     BusinessView view = open();
-    FormData form = new FormData(sent);
     String url = itemUrl(view, item(view));
     BiFunction<Integer, List<Reason>, Response> again =
         (status, reasons) ->
@@ -122,7 +121,7 @@ public class ItemController extends AbstractBusinessController {
 
   private Response showErrors(
       int status, BusinessView view, FormData form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/business/item.vm",
         layout(view, "Agenda item").failing(true),
@@ -170,9 +169,8 @@ public class ItemController extends AbstractBusinessController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("change")
-  public Response change(MultivaluedMap<String, String> sent) {
+  public Response change(FormData form) {
     BusinessView view = open();
-    FormData form = new FormData(sent);
     return execute(
         view,
         ItemFormPage.change(id, form),
@@ -188,7 +186,7 @@ public class ItemController extends AbstractBusinessController {
     if (!view.mayChange(item)) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/business/form.vm",
         layout(view, "Change the item").failing(!errors.isEmpty()),
@@ -215,9 +213,8 @@ public class ItemController extends AbstractBusinessController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @HasPreview
   @Path("motion")
-  public Response motion(MultivaluedMap<String, String> sent) {
+  public Response motion(FormData form) {
     BusinessView view = open();
-    FormData form = new FormData(sent);
     MotionForm motion = new MotionForm(view, item(view), form);
     List<FieldError> errors = motion.validate();
     FormStage stage = FormStage.of(form, errors);
@@ -243,7 +240,7 @@ public class ItemController extends AbstractBusinessController {
     if (!view.records()) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         check ? "meetings/business/check.vm" : "meetings/business/motion.vm",
         layout(view, "Record a motion").failing(!errors.isEmpty()),
@@ -259,9 +256,8 @@ public class ItemController extends AbstractBusinessController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("action")
-  public Response action(MultivaluedMap<String, String> sent) {
+  public Response action(FormData form) {
     BusinessView view = open();
-    FormData form = new FormData(sent);
     List<FieldError> errors = ItemActionPage.validate(form);
     return errors.isEmpty()
         ? execute(
@@ -279,7 +275,7 @@ public class ItemController extends AbstractBusinessController {
     if (!view.clerks()) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/business/action.vm",
         layout(view, "Add an action").failing(!errors.isEmpty()),

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +43,7 @@ public class PublicPartController extends AbstractBusinessController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     BusinessView view = openPublic();
-    return pages.show(
+    return PageResponses.show(
         TEMPLATE,
         layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
         PublicPartPage.of(view, preview(view), publication(view), FormData.empty(), List.of()));
@@ -52,9 +51,8 @@ public class PublicPartController extends AbstractBusinessController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(MultivaluedMap<String, String> sent) {
+  public Response record(FormData form) {
     BusinessView view = openPublic();
-    FormData form = new FormData(sent);
     DateInput received = DateInput.read("happened", form);
     if (received.errors().isPresent()) {
       return showErrors(
@@ -116,7 +114,7 @@ public class PublicPartController extends AbstractBusinessController {
 
   private Response showErrors(
       int status, BusinessView view, FormData form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         TEMPLATE,
         layout(view, TITLE).failing(true),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
@@ -50,9 +49,8 @@ public class RaiseItemController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response raise(MultivaluedMap<String, String> sent) {
+  public Response raise(FormData form) {
     UpcomingBusiness upcoming = open();
-    FormData form = new FormData(sent);
     return OutcomePage.of(
         businessService.raise(
             upcoming.caller().user(),
@@ -74,7 +72,7 @@ public class RaiseItemController extends AbstractController {
   private Response show(
       int status, UpcomingBusiness upcoming, FormData form, List<FieldError> errors) {
     Link group = Link.to(upcoming.rules().body().name(), BodyPage.url(upcoming.caller(), body));
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/business/form.vm",
         MeetingPage.subpage(upcoming.caller(), group, TITLE).failing(!errors.isEmpty()),

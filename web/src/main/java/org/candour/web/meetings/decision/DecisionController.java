@@ -14,7 +14,9 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -39,6 +41,7 @@ import org.candour.web.meetings.MeetingPage;
 @Controller
 @RequestScoped
 public class DecisionController extends AbstractController {
+  @Inject CaseService caseService;
   @Inject MeetingService meetingService;
 
   @PathParam("body")
@@ -73,8 +76,7 @@ public class DecisionController extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
+  public Response send(FormData formData) {
     DecisionForm form = form(formData);
     List<FieldError> errors = form.errors();
     FormStage at = FormStage.of(formData, errors);
@@ -108,8 +110,7 @@ public class DecisionController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("disagree")
-  public Response disagree(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
+  public Response disagree(FormData formData) {
     DecisionForm form = form(formData);
     if (!form.validateDisagreement().isEmpty()) {
       return show(422, form, DecisionStage.DISAGREE, form.validateDisagreement());
@@ -134,7 +135,7 @@ public class DecisionController extends AbstractController {
   private Response show(
       int status, DecisionForm form, DecisionStage stage, List<FieldError> errors) {
     DecisionPage page = form.page(errors);
-    return pages.show(
+    return PageResponses.show(
         status,
         "meetings/decision/" + stage.template(),
         MeetingPage.subpage(form.meeting().caller(), form.meeting(), page.step())
@@ -145,11 +146,12 @@ public class DecisionController extends AbstractController {
   private DecisionForm form(FormData formData) {
     MeetingView at = openMeeting(body, meeting);
     ItemStanding standing = at.status().item(item).orElseThrow(NotFoundException::new);
-    String reference =
+    String listed =
         at.cases().containsKey(standing.caseId())
             ? at.cases().get(standing.caseId()).reference()
             : "";
-    CaseView view = openCase();
+    CaseView view =
+        caseService.view(user(), listed, ReadKind.CASE).orElseThrow(NotFoundException::new);
     return DecisionForm.of(at, standing, view, view.caller(), formData)
         .orElseThrow(NotFoundException::new);
   }

@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public class MinutesController extends AbstractController {
       List<FieldError> errors,
       @Nullable String done) {
     MinutesView view = open(version);
-    return pages.show(
+    return PageResponses.show(
         status,
         "minutes/minutes.vm",
         MinutesPage.layout(view, MinutesPaper.title(view))
@@ -77,9 +76,8 @@ public class MinutesController extends AbstractController {
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response act(MultivaluedMap<String, String> form) {
+  public Response act(FormData formData) {
     open(Optional.empty());
-    FormData formData = new FormData(form);
     boolean sends = formData.is("do", "send");
     boolean confirms = formData.is("do", "confirm");
     MinutesCommand command =
@@ -128,8 +126,7 @@ public class MinutesController extends AbstractController {
   @POST
   @Path("parts/{part}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(@PathParam("part") String part, MultivaluedMap<String, String> form) {
-    FormData formData = new FormData(form);
+  public Response write(@PathParam("part") String part, FormData formData) {
     part(draft(), part);
     Outcome<MinutesView> outcome =
         execute(
@@ -159,7 +156,7 @@ public class MinutesController extends AbstractController {
       String meanwhile,
       List<FieldError> errors) {
     String address = MinutesPage.address(view);
-    return pages.show(
+    return PageResponses.show(
         status,
         "minutes/part.vm",
         MinutesPage.layout(view, "Notes: " + part.title()).failing(!errors.isEmpty()),

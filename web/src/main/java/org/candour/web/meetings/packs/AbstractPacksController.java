@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.TenantUser;
@@ -68,7 +67,7 @@ public abstract class AbstractPacksController extends AbstractController {
     PackView view = packs.view(user(), target(), number).orElseThrow(NotFoundException::new);
     PackPageLayout layout = layout(view);
     return layout.declareFirst().isEmpty()
-        ? pages.show(
+        ? PageResponses.show(
             "packs/pack.vm",
             layout.page().withBanner(FlashMessage.textFor(done)),
             PackPage.of(view, layout, progress, isUnsent(view, layout)))
@@ -88,9 +87,8 @@ public abstract class AbstractPacksController extends AbstractController {
   @Path("{number: [0-9]{1,6}}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
-  public Response act(@PathParam("number") int number, MultivaluedMap<String, String> form) {
+  public Response act(@PathParam("number") int number, FormData formData) {
     TenantUser user = user();
-    FormData formData = new FormData(form);
     boolean note = formData.is("do", "note");
     if (formData.text("note").replace("\r\n", "\n").length() > PackService.MAX_NOTE_LENGTH) {
       throw new BadRequestException(); // The page's field enforces the same limit.
@@ -111,7 +109,8 @@ public abstract class AbstractPacksController extends AbstractController {
     PackPageLayout layout =
         PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
     return layout.declareFirst().isEmpty()
-        ? pages.show(status, "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals))
+        ? PageResponses.show(
+            status, "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals))
         : PageResponses.redirectTo(
             DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
   }

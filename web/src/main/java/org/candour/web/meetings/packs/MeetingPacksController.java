@@ -68,9 +68,8 @@ public class MeetingPacksController extends AbstractPacksController {
   @Path("send")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
-  public Response send(MultivaluedMap<String, String> form) {
+  public Response send(FormData formData) {
     PackDispatch dispatch = dispatch();
-    FormData formData = new FormData(form);
     FormAnswers answers = FormAnswers.allowingDepartures(dispatch.questions(), formData);
     List<FieldError> errors = new ArrayList<>(answers.errors());
     errors.addAll(CommandOptionFields.checkLength("why", formData));
@@ -117,7 +116,7 @@ public class MeetingPacksController extends AbstractPacksController {
   private Response showSendForm(
       int status, PackDispatch dispatch, FormData formData, List<FieldError> errors) {
     MeetingView view = dispatch.meeting();
-    return pages.show(
+    return PageResponses.show(
         status,
         "packs/send.vm",
         MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!errors.isEmpty()),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +42,8 @@ public class MailController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     Optional<MailCommand> command = MailPage.command(formData);
     if (command.isEmpty()) {
       return show(422, caller, List.of(MailPage.chooseOne()), "");
@@ -73,7 +71,7 @@ public class MailController extends AbstractController {
     boolean sends = email.isEnabled(caller);
     String from =
         sends ? config.getOptionalValue("candour.mail.from", String.class).orElse("") : "";
-    return pages.show(
+    return PageResponses.show(
         status,
         "mail/mail.vm",
         Page.of(caller, MenuSection.WORK, "Emails").failing(!errors.isEmpty()).withBanner(done),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.WebhookCommand;
@@ -48,10 +47,9 @@ public class WebhooksController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
     WebhooksView before = view(caller);
-    FormData formData = new FormData(sent);
     WebhookCommand command = WebhooksPage.command(formData);
     return OutcomePage.of(
         webhooks.execute(caller.user(), command, CommandOptionFields.options(formData)),
@@ -89,7 +87,7 @@ public class WebhooksController extends AbstractController {
       String done) {
     boolean sends = config.getOptionalValue("candour.address.public", String.class).isPresent();
     Page page = Page.of(caller, MenuSection.WORK, "Integrations");
-    return pages.show(
+    return PageResponses.show(
         status,
         "webhooks/callbacks.vm",
         page.withBreadcrumbs(Link.to("Emails", page.mail()))

@@ -119,7 +119,7 @@ public class JoinController extends AbstractController {
     boolean mayRegister =
         !signedIn && invited.status() == Standing.OPEN && oidc.offersRegistration();
     JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn, mayRegister);
-    return pages.show(
+    return PageResponses.show(
         invited.status() == Standing.OPEN || invited.status() == Standing.WAITING ? 200 : otherwise,
         "admin/join.vm",
         Page.plain(page.title()),

@@ -11,7 +11,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
@@ -54,7 +53,7 @@ public class OperatorController extends AbstractController {
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         "admin/partnerships.vm",
         Page.plain(TITLE).withBanner(FlashMessage.textFor(done)),
         PartnershipsPage.of(adminService().all(), clock.instant()));
@@ -68,8 +67,8 @@ public class OperatorController extends AbstractController {
 
   @POST
   @Path("open")
-  public Response open(MultivaluedMap<String, String> sent, @Context HttpServletRequest request) {
-    NewPartnershipForm form = new NewPartnershipForm(adminService(), new FormData(sent));
+  public Response open(FormData sent, @Context HttpServletRequest request) {
+    NewPartnershipForm form = new NewPartnershipForm(adminService(), sent);
     return OutcomePage.of(
         form.adminService().open(form.toRequest()),
         link -> link(link, request),
@@ -77,7 +76,7 @@ public class OperatorController extends AbstractController {
   }
 
   private Response form(int status, NewPartnershipForm form, List<Reason> reasons) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "admin/open.vm",
         subpage("Create a partnership").failing(!reasons.isEmpty()),
@@ -101,7 +100,7 @@ public class OperatorController extends AbstractController {
   }
 
   private Response link(IssuedInvitationLink link, HttpServletRequest request) {
-    return pages.show(
+    return PageResponses.show(
         "admin/link.vm",
         subpage("Invitation link for " + link.name()),
         InvitationLinkPage.of(link, request));
@@ -112,7 +111,7 @@ public class OperatorController extends AbstractController {
   public Response closing(@PathParam("opened") String id) {
     TenantSummary tenantSummary = of(id);
     boolean closed = tenantSummary.closed().isPresent();
-    return pages.show(
+    return PageResponses.show(
         "admin/closing.vm",
         subpage((closed ? "Reopen " : "Close ") + tenantSummary.name()),
         new ClosePartnershipPage(id, tenantSummary.name(), closed));
@@ -120,8 +119,8 @@ public class OperatorController extends AbstractController {
 
   @POST
   @Path("{opened}/closing")
-  public Response close(@PathParam("opened") String id, MultivaluedMap<String, String> sent) {
-    boolean closed = new FormData(sent).is("close", "yes");
+  public Response close(@PathParam("opened") String id, FormData sent) {
+    boolean closed = sent.is("close", "yes");
     return OutcomePage.of(
         adminService().close(of(id).id(), closed),
         changed ->

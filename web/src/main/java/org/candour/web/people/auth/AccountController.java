@@ -11,6 +11,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.eclipse.microprofile.config.Config;
 
 /** Shows the user's roles in a partnership, with links to their settings. */
@@ -24,7 +25,7 @@ public class AccountController extends AbstractController {
   @GET
   public Response show() {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "auth/account.vm",
         Page.of(caller, MenuSection.ACCOUNT, "Your account"),
         AccountPage.of(

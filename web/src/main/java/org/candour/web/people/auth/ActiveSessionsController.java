@@ -36,7 +36,7 @@ public class ActiveSessionsController extends AbstractController {
       @QueryParam("done") @Nullable String done, @Context HttpServletRequest request) {
     List<ActiveSession> all =
         SessionCookie.in(request).map(sessions::activeSessions).orElse(List.<ActiveSession>of());
-    return pages.show(
+    return PageResponses.show(
         "auth/sessions.vm",
         Page.plain("Where you are signed in").withBanner(FlashMessage.textFor(done)),
         ActiveSessionsPage.of(all));

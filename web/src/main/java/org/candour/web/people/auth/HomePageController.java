@@ -60,7 +60,7 @@ public class HomePageController extends AbstractController {
     }
     return all.size() == 1 && !operates
         ? PageResponses.redirectTo(landingUrl(all.get(0), person))
-        : pages.show(
+        : PageResponses.show(
             "auth/choose.vm",
             Page.plain("Choose a partnership"),
             new Choices(

@@ -28,6 +28,7 @@ import org.candour.http.ScopeRefusedException;
 import org.candour.http.SecondFactorRequiredException;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,7 @@ public class OidcLoginController extends AbstractController {
       LOG.info(() -> "OIDC login needs a second factor: " + required.getMessage());
       Response.ResponseBuilder page =
           Response.fromResponse(
-              pages.show(
+              PageResponses.show(
                   403,
                   "auth/second-factor.vm",
                   Page.plain("Sign in with a second step"),
@@ -116,7 +117,7 @@ public class OidcLoginController extends AbstractController {
   private Response failed(LoginFailedException why) {
     LOG.log(Level.WARNING, why, () -> "OIDC login failed");
     SignInFailedPage page = SignInFailedPage.of(why.why());
-    return pages.show(page.status(), "auth/failed.vm", Page.plain(page.title()), page);
+    return PageResponses.show(page.status(), "auth/failed.vm", Page.plain(page.title()), page);
   }
 
   private static Map<String, String> cookies(HttpServletRequest request) {

@@ -40,7 +40,7 @@ public class SavedFormsController extends AbstractController {
     List<SavedForm> all = savedForms.of(account(), request);
     return all.isEmpty()
         ? PageResponses.redirectTo(SignInController.safeRedirectTarget(to))
-        : pages.show(
+        : PageResponses.show(
             "auth/kept.vm",
             Page.plain("You have unsent answers"),
             SavedFormsPage.of(all, SignInController.safeRedirectTarget(to)));

@@ -22,6 +22,7 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public class SignInController extends AbstractController {
   @Path("sign-in")
   public Response form(@QueryParam("to") @Nullable String to) {
     List<DemoSignIns.Person> people = demonstration().map(DemoSignIns::people).orElse(List.of());
-    return pages.show(
+    return PageResponses.show(
         people.isEmpty() || oidc.isConfigured() ? "auth/sign-in.vm" : "auth/demo.vm",
         Page.plain("Sign in"),
         SignInPage.of(
@@ -68,7 +69,7 @@ public class SignInController extends AbstractController {
   @GET
   @Path("accessibility")
   public Response accessibility() {
-    return pages.show("auth/accessibility.vm", Page.plain("Accessibility statement"), "");
+    return PageResponses.show("auth/accessibility.vm", Page.plain("Accessibility statement"), "");
   }
 
   private Optional<DemoSignIns> demonstration() {

@@ -57,7 +57,7 @@ public class SignOutController extends AbstractController {
                     .map(
                         logoutUrl ->
                             Response.fromResponse(
-                                    pages.show(
+                                    PageResponses.show(
                                         "auth/leaving.vm",
                                         Page.plain("Signing out"),
                                         logoutUrl.toString()))
@@ -70,14 +70,15 @@ public class SignOutController extends AbstractController {
   @GET
   @Path("signed-out")
   public Response signedOut(@QueryParam("only") @DefaultValue("") String only) {
-    return pages.show("auth/signed-out.vm", Page.plain("You have signed out"), only.equals("here"));
+    return PageResponses.show(
+        "auth/signed-out.vm", Page.plain("You have signed out"), only.equals("here"));
   }
 
   @GET
   @Path("session-ended")
   public Response ended(
       @QueryParam("to") @Nullable String to, @QueryParam("form") @DefaultValue("") String form) {
-    return pages.show(
+    return PageResponses.show(
         "auth/ended.vm",
         Page.plain("Your session has ended"),
         SessionEndedPage.of(sessions.limits(), SignInController.safeRedirectTarget(to), form));

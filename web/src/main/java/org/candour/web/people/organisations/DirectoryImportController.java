@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +23,7 @@ import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.imports.ImportFlow;
@@ -53,16 +53,15 @@ public class DirectoryImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(MultivaluedMap<String, String> form, @Context HttpServletRequest http) {
+  public Response submit(FormData form, @Context HttpServletRequest http) {
     Caller caller = requireManager();
     return flow(caller)
-        .submit(
-            new FormData(form), UploadedFormFile.of(http), result -> saved(caller, result, http));
+        .submit(form, UploadedFormFile.of(http), result -> saved(caller, result, http));
   }
 
   private Response saved(Caller caller, ImportResult result, HttpServletRequest http) {
     int rows = result.preview().taken().size();
-    return pages.show(
+    return PageResponses.show(
         "organisations/imported.vm",
         page(caller)
             .withBanner(
@@ -89,7 +88,8 @@ public class DirectoryImportController extends AbstractController {
             directory + "/import",
             directory),
         (status, view) ->
-            pages.show(status, ImportFlow.TEMPLATE, page(caller).failing(status != 200), view));
+            PageResponses.show(
+                status, ImportFlow.TEMPLATE, page(caller).failing(status != 200), view));
   }
 
   private static Page page(Caller caller) {

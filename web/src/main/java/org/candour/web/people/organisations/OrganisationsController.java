@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -67,7 +66,7 @@ public class OrganisationsController extends AbstractController {
   @GET
   public Response list(@Context UriInfo uri) {
     DirectoryView view = open();
-    return pages.show(
+    return PageResponses.show(
         "organisations/directory.vm",
         Page.of(view.caller(), MenuSection.PEOPLE, "Organisations"),
         DirectoryPage.of(
@@ -84,9 +83,8 @@ public class OrganisationsController extends AbstractController {
 
   @POST
   @Path("add")
-  public Response add(MultivaluedMap<String, String> sent) {
+  public Response add(FormData form) {
     Caller caller = openToChange().caller();
-    FormData form = new FormData(sent);
     OrganisationFields fields = new OrganisationFields("", form);
     List<FieldError> incomplete = fields.contact().validate();
     if (!incomplete.isEmpty()) {
@@ -117,9 +115,8 @@ public class OrganisationsController extends AbstractController {
    */
   @POST
   @Path("details")
-  public Response update(MultivaluedMap<String, String> sent) {
+  public Response update(FormData form) {
     DirectoryView view = openToChange();
-    FormData form = new FormData(sent);
     String id = form.text("organisation");
     Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
     OrganisationFields fields = new OrganisationFields("", form);
@@ -188,7 +185,7 @@ public class OrganisationsController extends AbstractController {
   private Response confirm(OrganisationService.Saved saved, String confirmation) {
     DirectoryView view = open();
     Organisation organisation = view.find(saved.organisation()).orElseThrow();
-    return pages.show(
+    return PageResponses.show(
         "organisations/organisation.vm",
         subpage(view.caller(), organisation.displayName())
             .withBanner(
@@ -233,7 +230,7 @@ public class OrganisationsController extends AbstractController {
   }
 
   private Response showAddForm(int status, Caller caller, FormData form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "organisations/add.vm",
         subpage(caller, "Add an organisation").failing(!errors.isEmpty()),
@@ -248,7 +245,7 @@ public class OrganisationsController extends AbstractController {
   private Response showDetails(
       int status, DirectoryView view, String id, FormData form, List<FieldError> errors) {
     Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "organisations/organisation.vm",
         subpage(view.caller(), organisation.displayName()).failing(!errors.isEmpty()),

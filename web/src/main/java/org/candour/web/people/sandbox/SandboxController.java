@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public class SandboxController extends AbstractController {
   public Response show(@QueryParam("done") @Nullable String done) {
     Optional<SandboxState> inside = currentSandbox();
     if (inside.isPresent()) {
-      return pages.show(
+      return PageResponses.show(
           "sandbox/inside.vm",
           Page.plain("Practice area"),
           SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
@@ -64,7 +63,7 @@ public class SandboxController extends AbstractController {
   }
 
   private Response showLaunchPage(int status, Caller caller, List<Reason> errors, String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "sandbox/outside.vm",
         Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area")
@@ -80,8 +79,7 @@ public class SandboxController extends AbstractController {
 
   @POST
   @RateLimited(RateLimit.REFERRAL)
-  public Response change(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
+  public Response change(FormData formData) {
     if (currentSandbox().isEmpty()) {
       return openOrClose(caller(), formData);
     }

@@ -78,9 +78,8 @@ public class BuilderController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
     BuilderForm form = BuilderForm.at(policy, path()).orElseThrow(NotFoundException::new);
@@ -185,7 +184,7 @@ public class BuilderController extends AbstractController {
       int seen,
       List<FieldError> errors) {
     BuilderPageFactory factory = new BuilderPageFactory(draft, path(), form, formData, errors);
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/builder/form.vm",
         factory.frame().failing(!errors.isEmpty()),

@@ -40,7 +40,7 @@ public class OverviewController extends AbstractController {
         new OverviewPageFactory(
                 draft, framework.get(), EditorHeader.reviewAt(framework.get(), at), table)
             .page(saved);
-    return pages.show(
+    return PageResponses.show(
         "policy/builder/overview.vm",
         draft.page(
             table.label() + ": " + page.header().title(),

@@ -47,7 +47,7 @@ public class PathwayController extends AbstractController {
     }
     ClosureView calendar =
         closureService.view(draft.caller().user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "policy/builder/pathway.vm",
         draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),
         new PathwayPageFactory(draft, framework.orElseThrow(), review.get())

@@ -12,6 +12,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a partnership's non-working days. */
@@ -24,7 +25,7 @@ public class CalendarController extends AbstractController {
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "calendar/calendar.vm",
         CalendarUrls.page(caller, CalendarUrls.TITLE).withBanner(FlashMessage.textFor(done)),
         CalendarPage.of(

@@ -4,29 +4,26 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import java.util.List;
+import org.candour.application.common.command.CalendarCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.work.worklist.ListService;
-import org.candour.domain.rule.Reason;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormStage;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.meetings.AffectedMeetings;
 
 /** Closes a day or a period, after a preview of the deadlines that would move. */
@@ -35,69 +32,81 @@ import org.candour.web.meetings.AffectedMeetings;
 @RequestScoped
 public class CloseDaysController extends AbstractController {
   private static final String TITLE = "Add non-working days";
+  private static final Control<LocalDate> FROM =
+      Control.date("from", "The start date").required("Enter the start date");
+  private static final Control<LocalDate> UNTIL = Control.date("until", "The end date");
+  private static final Control<String> NAME =
+      Control.text("name").required("Enter a reason for the closure");
 
   @Inject ClosureService closureService;
   @Inject ListService listService;
 
+  public record Links(String action, String back) {}
+
+  /** The effect of the closure, with the meetings that are booked on its days. */
+  public record Preview(
+      Links links,
+      String days,
+      boolean needsApproval,
+      List<Link> meetings,
+      ClosureImpactSection impact) {}
+
   @GET
   public Response form() {
-    return showForm(200, new CloseDaysForm(enter(), FormData.empty()), List.of());
+    return flow(caller()).show();
   }
 
   @POST
   @HasPreview
   @RateLimited(RateLimit.COMPARISON)
-  public Response send(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
-    CloseDaysForm form = new CloseDaysForm(enter(), formData);
-    List<FieldError> errors = form.errors();
-    FormStage stage = FormStage.of(formData, errors);
-    if (stage == FormStage.FORM) {
-      return showForm(errors.isEmpty() ? 200 : 422, form, errors);
-    }
-    if (stage == FormStage.CHECK) {
-      return OutcomePage.of(
-          closureService.forecastImpact(form.caller().user(), form.command()),
-          impact ->
-              pages.show(
-                  "calendar/close-check.vm",
-                  CalendarUrls.below(form.caller(), TITLE),
-                  form.page(impact, scheduledMeetings(form.caller(), impact))),
-          (status, reasons) -> showRefusal(status, form, reasons));
-    }
-    return OutcomePage.of(
-        closureService.execute(
-            form.caller().user(), form.command(), CommandOptionFields.options(formData)),
-        view -> PageResponses.redirectTo(CalendarUrls.all(form.caller()), FlashMessage.RECORDED),
-        (status, reasons) -> showRefusal(status, form, reasons));
+  public Response send(FormData data) {
+    Caller caller = caller();
+    return flow(caller)
+        .preview(
+            sent -> closureService.forecastImpact(user(), command(sent)),
+            (sent, impact) -> preview(caller, impact, scheduledMeetings(caller, impact)))
+        .submit(
+            data,
+            options -> closureService.execute(user(), command(data), options),
+            CalendarUrls.all(caller),
+            FlashMessage.RECORDED);
+  }
+
+  private static CalendarCommand.CloseDays command(FormData data) {
+    LocalDate from = FROM.get(data);
+    return new CalendarCommand.CloseDays(from, UNTIL.find(data).orElse(from), NAME.get(data));
+  }
+
+  static FormFlow flow(Caller caller) {
+    require(caller.canManageCalendar());
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "calendar/close-form.vm", CalendarUrls.below(caller, TITLE), links(caller)))
+        .controls(FROM, UNTIL, NAME);
+  }
+
+  static FormPage preview(Caller caller, ClosureImpact impact, List<Link> meetings) {
+    return new FormPage(
+        "calendar/close-check.vm",
+        CalendarUrls.below(caller, TITLE),
+        new Preview(
+            links(caller),
+            CalendarUrls.formatDays(impact.from(), impact.until()),
+            impact.second(),
+            meetings,
+            ClosureImpactSection.of(impact, caller)));
+  }
+
+  private static Links links(Caller caller) {
+    return new Links(CalendarUrls.close(caller), CalendarUrls.all(caller));
   }
 
   private List<Link> scheduledMeetings(Caller caller, ClosureImpact impact) {
     return AffectedMeetings.links(
         caller,
-        listService.meetings(caller.user()),
+        listService.meetings(user()),
         now(),
         (body, day) -> !day.isBefore(impact.from()) && !day.isAfter(impact.until()));
-  }
-
-  private Response showRefusal(int status, CloseDaysForm form, List<Reason> reasons) {
-    return showForm(status, form, reasons.stream().map(CloseDaysForm::errors).toList());
-  }
-
-  /** Resolves the caller, responding with 404 if they may not close days. */
-  private Caller enter() {
-    Caller caller = caller();
-    if (!caller.inBusinessUnit()) {
-      throw new NotFoundException();
-    }
-    return caller;
-  }
-
-  private Response showForm(int status, CloseDaysForm form, List<FieldError> errors) {
-    return pages.show(
-        status,
-        "calendar/close-form.vm",
-        CalendarUrls.below(form.caller(), TITLE).failing(!errors.isEmpty()),
-        form.page(errors));
   }
 }

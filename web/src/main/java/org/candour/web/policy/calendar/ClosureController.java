@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,9 +54,8 @@ public class ClosureController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     Closure closure = closure(view(caller));
     List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
     boolean answers = closure.asked().isPresent();
@@ -115,7 +113,7 @@ public class ClosureController extends AbstractController {
     Closure closure = closure(view);
     ClosureImpact impact =
         closureService.forecastImpact(caller.user(), sequence).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "calendar/closure.vm",
         CalendarUrls.below(

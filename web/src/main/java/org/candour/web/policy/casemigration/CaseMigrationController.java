@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Set;
@@ -61,9 +60,8 @@ public class CaseMigrationController extends AbstractController {
   }
 
   @POST
-  public Response act(MultivaluedMap<String, String> sent) {
+  public Response act(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     VersionView view = version(caller);
     if (!caller.inBusinessUnit()
         && !(view.approves() && DRY_RUN_ACTIONS.contains(formData.text("do")))) {
@@ -152,7 +150,7 @@ public class CaseMigrationController extends AbstractController {
             ticked,
             ErrorSummary.of(
                 against.stream().map(reason -> FieldError.of(reason, "cases")).toList()));
-    return pages.show(
+    return PageResponses.show(
         status,
         "casemigration/moves.vm",
         Page.of(caller, MenuSection.POLICY, "Version " + version + " and live cases")

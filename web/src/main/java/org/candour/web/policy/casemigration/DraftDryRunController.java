@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.RedirectionException;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.Optional;
@@ -56,7 +55,7 @@ public class DraftDryRunController extends AbstractController {
     DraftView draft = draft(caller);
     Optional<DryRunView> tried = dryRunService.view(caller.user(), name(draft));
     String base = Urls.of("p", partnership);
-    return pages.show(
+    return PageResponses.show(
         "casemigration/draft.vm",
         Page.of(caller, MenuSection.POLICY, "Effect of the draft on live cases")
             .withBreadcrumbs(Link.to("Draft", draftUrl())),
@@ -70,10 +69,10 @@ public class DraftDryRunController extends AbstractController {
   }
 
   @POST
-  public Response act(MultivaluedMap<String, String> sent) {
+  public Response act(FormData sent) {
     Caller caller = caller();
     DraftView draft = draft(caller);
-    if (new FormData(sent).is("do", "stop-trying")) {
+    if (sent.is("do", "stop-trying")) {
       dryRunService.stop(caller.user(), name(draft));
     } else if (dryRunService.begin(caller.user(), name(draft), text(draft)).isEmpty()) {
       throw new NotFoundException();

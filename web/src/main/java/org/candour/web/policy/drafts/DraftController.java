@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -56,9 +55,8 @@ public class DraftController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     boolean meansPart = formData.is("do", "begin") && !formData.text("at").isEmpty();
     String part = PolicyUrls.part(caller, formData.text("at"), formData.text("rule"));
     if (meansPart && caller.inBusinessUnit() && draftService.open(caller.user()).isPresent()) {
@@ -174,7 +172,7 @@ public class DraftController extends AbstractController {
     if (!draftService.maySeeDrafts(caller.user())) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/drafts/draft.vm",
         PolicyUrls.page(caller, "Draft of your policy").failing(!errors.isEmpty()).withBanner(done),

@@ -303,7 +303,7 @@ public class DraftTextController extends AbstractController {
             || !page.errors().isEmpty()
             || !page.clashes().isEmpty()
             || !page.frameworkErrors().isEmpty();
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/drafts/text.vm",
         PolicyUrls.belowDraft(caller, "Edit the draft as text").failing(failing),

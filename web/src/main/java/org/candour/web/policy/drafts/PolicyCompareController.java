@@ -15,6 +15,7 @@ import org.candour.application.policy.VersionService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 
 /** Compares two policy texts, each of which is a version, the draft or a template. */
 @Path("p/{partnership}/policy/versions/compare")
@@ -33,7 +34,7 @@ public class PolicyCompareController extends AbstractController {
     ComparablePolicyTexts texts = new ComparablePolicyTexts(casework, caller);
     ComparablePolicyTexts.Text older = texts.of(from).orElseThrow(NotFoundException::new);
     ComparablePolicyTexts.Text newer = texts.of(to).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "policy/drafts/compare.vm",
         PolicyUrls.belowVersions(caller, "Compare versions"),
         VersionsComparedPage.of(

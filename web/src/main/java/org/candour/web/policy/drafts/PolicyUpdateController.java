@@ -13,6 +13,7 @@ import org.candour.application.policy.PolicyUpdateService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 
 /** Shows what a newer bundled version would change, before it is taken as a draft. */
 @Path("p/{partnership}/policy/update")
@@ -30,7 +31,7 @@ public class PolicyUpdateController extends AbstractController {
       throw new NotFoundException();
     }
     boolean draftOpen = draftService.open(caller.user()).isPresent();
-    return pages.show(
+    return PageResponses.show(
         "policy/drafts/update.vm",
         PolicyUrls.page(caller, "Policy update"),
         policyUpdateService

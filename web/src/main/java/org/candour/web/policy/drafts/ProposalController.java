@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +51,8 @@ public class ProposalController extends AbstractController {
 
   @POST
   @RateLimited(RateLimit.POLICY)
-  public Response answer(MultivaluedMap<String, String> sent) {
+  public Response answer(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     boolean approves = formData.is("answer", "approve");
     if (!approves && !formData.is("answer", "return")) {
       return show(
@@ -93,7 +91,7 @@ public class ProposalController extends AbstractController {
             .find(caller.user(), version)
             .filter(versionView -> versionView.proposed().isPresent())
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/drafts/proposal.vm",
         PolicyUrls.belowVersions(caller, "Version " + version)

@@ -12,6 +12,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the drafts that were set aside, with their changes and whether they still seem needed. */
@@ -27,7 +28,7 @@ public class SetAsideDraftsController extends AbstractController {
     if (!draftService.maySeeDrafts(caller.user())) {
       throw new NotFoundException();
     }
-    return pages.show(
+    return PageResponses.show(
         200,
         "policy/drafts/aside.vm",
         PolicyUrls.belowDraft(caller, SetAsideDraftsPage.TITLE)

@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -82,10 +81,9 @@ public class SubmitDraftController extends AbstractController {
 
   @POST
   @RateLimited(RateLimit.TRIAL)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     Caller caller = caller();
     DraftView draft = open(caller);
-    FormData formData = new FormData(sent);
     DateInput from = DateInput.read("from", formData);
     List<FieldError> errors = validate(formData, from);
     OpenDraft open = drafts.open(caller());
@@ -207,7 +205,7 @@ public class SubmitDraftController extends AbstractController {
     DraftReviewer.View review = reviewer.view(open, formData, wrongAnswers);
     List<FieldError> errors =
         Stream.concat(QuestionView.errors(review.questions()).stream(), others.stream()).toList();
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/drafts/send.vm",
         PolicyUrls.belowDraft(caller, "Send for approval").failing(!errors.isEmpty()),

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.Casework;
@@ -46,7 +45,7 @@ public class VersionsController extends AbstractController {
   @GET
   public Response all(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "policy/drafts/versions.vm",
         PolicyUrls.page(caller, "Versions").withBanner(FlashMessage.textFor(done)),
         VersionsPage.of(
@@ -80,7 +79,7 @@ public class VersionsController extends AbstractController {
                 () -> PolicyPage.WarningView.all(text, read.warnings()))
             .open(PolicyUrls.belowVersions(caller, "Version " + version), section, query)
             .orElseThrow(NotFoundException::new);
-    return pages.show(shown.template(), shown.page(), shown.model());
+    return PageResponses.show(shown.template(), shown.page(), shown.model());
   }
 
   private VersionView version(Caller caller, int version) {
@@ -98,9 +97,8 @@ public class VersionsController extends AbstractController {
   @POST
   @Path("{version: \\d{1,6}}/withdrawal")
   @RateLimited(RateLimit.POLICY)
-  public Response withdraw(@PathParam("version") int version, MultivaluedMap<String, String> sent) {
+  public Response withdraw(@PathParam("version") int version, FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     return OutcomePage.of(
         versionService.execute(
             caller.user(),
@@ -125,7 +123,7 @@ public class VersionsController extends AbstractController {
       throw new NotFoundException();
     }
     VersionView view = version(caller, version);
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/drafts/withdrawal.vm",
         PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!errors.isEmpty()),

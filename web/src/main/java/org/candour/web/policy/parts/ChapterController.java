@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.UriInfo;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 
 /** Shows the draft chapter by chapter, and searches all chapters. */
@@ -26,7 +27,7 @@ public class ChapterController extends AbstractController {
   public Response all(@Context UriInfo here) {
     OpenDraft draft = drafts.open(caller());
     String wanted = new FormData(here.getQueryParameters()).text("q");
-    return pages.show(
+    return PageResponses.show(
         "policy/parts/chapters.vm",
         draft.page("Change your policy"),
         ChaptersPage.of(draft, wanted));
@@ -46,7 +47,7 @@ public class ChapterController extends AbstractController {
                         .filter(policyChapter -> policyChapter.id().equals(id))
                         .findFirst())
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "policy/parts/chapter.vm",
         draft.page(chapter.title(), Link.to("Chapters", draft.chaptersUrl())),
         ChapterPage.of(draft, chapter));

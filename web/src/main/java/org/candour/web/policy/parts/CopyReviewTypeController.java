@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -56,9 +56,8 @@ public class CopyReviewTypeController extends AbstractController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     EditablePolicy policy = saver.text(draft, DraftSaver.baseRevision(draft, formData));
     List<PolicyFieldError> errors = new ArrayList<>();
     boolean blank = formData.is(LIKE, BLANK);
@@ -154,7 +153,7 @@ public class CopyReviewTypeController extends AbstractController {
                         .map(CopyReviewTypeController::categories)
                         .orElse(List.of()))),
             ErrorSummary.of(errors));
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/parts/another.vm",
         draft.page("Add a type of review").failing(!errors.isEmpty()),

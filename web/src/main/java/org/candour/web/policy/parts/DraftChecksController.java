@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -42,9 +42,8 @@ public class DraftChecksController extends AbstractController {
   /** Applies the answer to one question, with the automatic repairs to the examples. */
   @POST
   @RateLimited(RateLimit.POLICY)
-  public Response fix(MultivaluedMap<String, String> sent) {
+  public Response fix(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     if (DraftSaver.baseRevision(draft, formData) != draft.draft().draft().revision()) {
       return show(
           409,
@@ -118,7 +117,7 @@ public class DraftChecksController extends AbstractController {
               "Some examples cannot be read or run. Fix them in the text editor.",
               draft.url() + "/text?what=examples"));
     }
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/parts/checks.vm",
         draft.page("Check the draft").failing(!errors.isEmpty()),

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -49,9 +49,8 @@ public class DraftQuestionsController extends AbstractController {
   }
 
   @POST
-  public Response answer(MultivaluedMap<String, String> sent) {
+  public Response answer(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     RaisedQuestions raised = RaisedQuestions.of(draft, formData);
     if (DraftSaver.baseRevision(draft, formData) != raised.revision()) {
       throw new NotFoundException();
@@ -84,7 +83,7 @@ public class DraftQuestionsController extends AbstractController {
         QuestionView.all(draft, questions(draft, raised).all(), formData, problems);
     List<FieldError> errors =
         Stream.concat(others.stream(), QuestionView.errors(questions).stream()).toList();
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/parts/questions.vm",
         draft.page("Check your change").failing(!errors.isEmpty()),

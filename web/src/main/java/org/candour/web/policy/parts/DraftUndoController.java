@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
@@ -28,9 +27,8 @@ public class DraftUndoController extends AbstractController {
   }
 
   @POST
-  public Response undo(MultivaluedMap<String, String> sent) {
+  public Response undo(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     String upTo = formData.text("upTo");
     return undo.undo(
         draft.caller(),

@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -49,9 +48,8 @@ public class OrganisationMergeController extends AbstractController {
   }
 
   @POST
-  public Response merge(MultivaluedMap<String, String> sent) {
+  public Response merge(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
     OrganisationMerge merge =
@@ -86,7 +84,7 @@ public class OrganisationMergeController extends AbstractController {
             errors.stream()
                 .map(error -> new PolicyFieldError(error.control(), error.reason().message()))
                 .toList());
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/parts/merge.vm",
         draft.page("Merge into another organisation").failing(!errors.isEmpty()),

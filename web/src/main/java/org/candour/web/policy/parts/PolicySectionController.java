@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public class PolicySectionController extends AbstractController {
     SectionEditRequest request = SectionEditRequest.of(new FormData(here.getQueryParameters()));
     OpenDraft draft = drafts.open(caller(), request);
     if (!revision.isEmpty()) {
-      return pages.show(
+      return PageResponses.show(
           "policy/parts/saved.vm",
           draft.page("Your change has been saved"),
           saved.page(draft, request, revision));
@@ -93,7 +92,7 @@ public class PolicySectionController extends AbstractController {
     EditTarget target = request.target(text.get());
     return switch (target.look()) {
       case LIST ->
-          pages.show(
+          PageResponses.show(
               "policy/parts/list.vm",
               draft.page("What do you want to change?"),
               SectionListPage.of(draft, target));
@@ -118,9 +117,8 @@ public class PolicySectionController extends AbstractController {
   @POST
   @Path("{spot}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     SectionEditRequest request = SectionEditRequest.of(formData);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
@@ -182,7 +180,7 @@ public class PolicySectionController extends AbstractController {
       List<FieldError> errors) {
     PolicySectionPage page =
         new PolicySectionPageFactory(draft, request, formData, errors).page(seen);
-    return pages.show(
+    return PageResponses.show(
         status, "policy/parts/part.vm", draft.page(page.title()).failing(!errors.isEmpty()), page);
   }
 

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -53,9 +53,8 @@ public class SectionRemovalController extends AbstractController {
   }
 
   @POST
-  public Response remove(MultivaluedMap<String, String> sent) {
+  public Response remove(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    FormData formData = new FormData(sent);
     String at = formData.text("at");
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
@@ -106,7 +105,7 @@ public class SectionRemovalController extends AbstractController {
                     + Urls.encode(at.substring(at.indexOf('.') + 1))
                 : "",
             ErrorSummary.of(errors));
-    return pages.show(
+    return PageResponses.show(
         status, "policy/parts/removal.vm", draft.page("Remove").failing(!errors.isEmpty()), page);
   }
 

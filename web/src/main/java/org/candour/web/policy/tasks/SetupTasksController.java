@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +49,7 @@ public class SetupTasksController extends AbstractController {
   private Response show(int status, Caller caller, String done, List<FieldError> errors) {
     String base = Urls.of("p", partnership);
     SetupProgress progress = setup.load(caller, state(caller));
-    return pages.show(
+    return PageResponses.show(
         status,
         "policy/tasks.vm",
         Page.of(caller, MenuSection.POLICY, "Finish setting up your policy")
@@ -68,9 +67,8 @@ public class SetupTasksController extends AbstractController {
 
   /** Leaves a choice as it is, or confirms an interpretation, which is recorded in the journal. */
   @POST
-  public Response resolve(MultivaluedMap<String, String> sent) {
+  public Response resolve(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(sent);
     Optional<Question> question =
         open(caller)
             .all()

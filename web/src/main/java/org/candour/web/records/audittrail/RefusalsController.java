@@ -17,6 +17,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 
 /** Shows a partnership's refused commands to the business unit and the scrutineer. */
@@ -33,7 +34,7 @@ public class RefusalsController extends AbstractController {
         auditTrailService
             .refusals(caller.user(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "audittrail/refusals.vm",
         Page.of(caller, MenuSection.SCRUTINY, "Refused actions")
             .withBreadcrumbs(Link.to("Scrutiny", Urls.of("p", partnership, "scrutiny"))),

@@ -4,7 +4,6 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
@@ -43,9 +42,8 @@ public abstract class AbstractErasureController<V> extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
+  public Response send(FormData formData) {
     V view = open();
-    FormData formData = new FormData(sent);
     ErasureForm form = buildForm(view, formData);
     Optional<NextPage> next = form.next();
     if (next.isPresent()) {
@@ -61,7 +59,7 @@ public abstract class AbstractErasureController<V> extends AbstractController {
   }
 
   Response show(NextPage next, V view, ErasureForm form) {
-    return pages.show(
+    return PageResponses.show(
         next.status(),
         next.template(),
         layout(view).failing(!next.errors().isEmpty()),

@@ -5,7 +5,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
@@ -32,12 +31,12 @@ public abstract class AbstractStoredDataController extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response submit(MultivaluedMap<String, String> fields) {
-    return form().submit(new FormData(fields));
+  public Response submit(FormData fields) {
+    return form().submit(fields);
   }
 
   private StoredDataForm form() {
-    return new StoredDataForm(erasureService, pages, caller(), scope());
+    return new StoredDataForm(erasureService, caller(), scope());
   }
 
   abstract ErasureScope scope();

@@ -71,9 +71,7 @@ public class ErasureController extends AbstractErasureController<CaseView> {
         .form(sequence, FormData.empty())
         .map(form -> show(NextPage.first(), view, form))
         .orElseGet(
-            () ->
-                new StoredDataForm(erasureService, pages, view.caller(), scope())
-                    .showEntry(sequence));
+            () -> new StoredDataForm(erasureService, view.caller(), scope()).showEntry(sequence));
   }
 
   /** Reloads the case, so that the form carries its current version. */

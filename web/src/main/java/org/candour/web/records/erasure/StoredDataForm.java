@@ -28,8 +28,7 @@ import org.candour.web.common.form.OutcomePage;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of erasing stored data in any scope: choose, check the impact, confirm. */
-public record StoredDataForm(
-    ErasureService erasure, PageResponses pages, Caller caller, ErasureScope scope) {
+public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope scope) {
   private static final String ITEMS = "items";
   private static final String REASON = "reason";
   private static final String SURE = "sure";
@@ -124,7 +123,7 @@ public record StoredDataForm(
 
   private Response choose(
       int status, StoredData data, FormData form, List<FieldError> errors, String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "erasure/stored.vm",
         layout("Erase stored data", data, errors).withBanner(done),
@@ -139,7 +138,7 @@ public record StoredDataForm(
         new StoredData(
             data.title(),
             data.items().stream().filter(item -> selected.contains(item.id())).toList());
-    return pages.show(
+    return PageResponses.show(
         status,
         "erasure/stored-check.vm",
         layout("Permanently erase this data?", data, errors),

@@ -5,7 +5,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.Casework;
 import org.candour.application.records.retention.RetainedRecordId;
@@ -29,12 +28,12 @@ public abstract class AbstractRetentionController extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
-    return handler().send(new FormData(sent));
+  public Response send(FormData sent) {
+    return handler().send(sent);
   }
 
   private RetentionPageHandler handler() {
-    return new RetentionPageHandler(casework, pages, caller(), recordId());
+    return new RetentionPageHandler(casework, caller(), recordId());
   }
 
   abstract RetainedRecordId recordId();

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.Casework;
 import org.candour.application.records.retention.RetainedRecordId;
@@ -36,16 +35,12 @@ public class PersonRetentionController extends AbstractController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent) {
-    FormData formData = new FormData(sent);
+  public Response send(FormData formData) {
     return handler(formData.text("who")).send(formData);
   }
 
   private RetentionPageHandler handler(String who) {
     return new RetentionPageHandler(
-        casework,
-        pages,
-        caller(),
-        RetainedRecordId.Person.parse(who).orElseThrow(NotFoundException::new));
+        casework, caller(), RetainedRecordId.Person.parse(who).orElseThrow(NotFoundException::new));
   }
 }

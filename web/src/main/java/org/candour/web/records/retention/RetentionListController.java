@@ -16,6 +16,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public class RetentionListController extends AbstractController {
     Caller caller = caller();
     RetentionView.Listed all =
         retentionService.list(caller.user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "retention/list.vm",
         Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),

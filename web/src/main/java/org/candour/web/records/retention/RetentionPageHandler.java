@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Handles the retention page of one record. A hold takes effect at once; an erasure needs
  * confirmation.
  */
-record RetentionPageHandler(
-    Casework casework, PageResponses pages, Caller caller, RetainedRecordId of) {
+record RetentionPageHandler(Casework casework, Caller caller, RetainedRecordId of) {
   private static final String REASON = "reason";
   private static final String SURE = "sure";
 
@@ -98,7 +97,7 @@ record RetentionPageHandler(
     RetentionView view =
         casework.retention().view(caller.user(), of).orElseThrow(NotFoundException::new);
     boolean checks = stage == FormStage.CHECK && view.against().isEmpty();
-    return pages.show(
+    return PageResponses.show(
         status,
         checks ? "retention/check.vm" : "retention/record.vm",
         Page.of(

@@ -20,6 +20,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -90,7 +91,7 @@ public class SubjectAccessController extends AbstractController {
 
   private Response show(
       Caller caller, String template, String title, List<FieldError> errors, Object view) {
-    return pages.show(
+    return PageResponses.show(
         errors.isEmpty() ? 200 : 422,
         "subjectaccess/" + template + ".vm",
         Page.of(caller, MenuSection.SUBJECT_ACCESS, title).failing(!errors.isEmpty()),

@@ -16,6 +16,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ public class BoardOverviewController extends AbstractController {
         boardOverviewService
             .view(user(), Optional.ofNullable(year))
             .orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "board/overview.vm",
         Page.of(overview.caller(), MenuSection.OVERVIEW, "Partnership overview"),
         BoardOverviewPage.of(overview));
@@ -47,7 +48,7 @@ public class BoardOverviewController extends AbstractController {
             .log(user(), Optional.ofNullable(year))
             .orElseThrow(NotFoundException::new);
     String overview = Urls.of("p", partnership, "overview") + "?year=" + log.year().id();
-    return pages.show(
+    return PageResponses.show(
         "board/log.vm",
         Page.of(log.caller(), MenuSection.OVERVIEW, "Review log")
             .withBreadcrumbs(Link.to("Overview", overview)),

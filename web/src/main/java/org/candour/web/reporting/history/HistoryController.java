@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +50,7 @@ public class HistoryController extends AbstractController {
       @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     if (actions.equals("open")) {
-      return pages.show(
+      return PageResponses.show(
           "history/actions.vm",
           HistoryListPage.subpage(caller, "Open imported actions"),
           OpenActionsPage.of(
@@ -60,7 +59,7 @@ public class HistoryController extends AbstractController {
               LondonTime.dayOf(now())));
     }
     boolean onlyDue = disposal.equals("due");
-    return pages.show(
+    return PageResponses.show(
         "history/list.vm",
         Page.of(caller, MenuSection.CASES, HistoryListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
@@ -72,7 +71,7 @@ public class HistoryController extends AbstractController {
   public Response show(
       @PathParam("pastReview") String id, @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    return pages.show(
+    return PageResponses.show(
         "history/review.vm",
         HistoryListPage.subpage(caller, "Past review").withBanner(FlashMessage.textFor(done)),
         PastReviewPage.of(caller, view(caller, id)));
@@ -92,9 +91,8 @@ public class HistoryController extends AbstractController {
 
   @POST
   @Path("{pastReview}/removal")
-  public Response remove(@PathParam("pastReview") String id, MultivaluedMap<String, String> sent) {
+  public Response remove(@PathParam("pastReview") String id, FormData form) {
     Caller caller = businessUnit();
-    FormData form = new FormData(sent);
     PastReview review = view(caller, id).review();
     Optional<PastItem> item = item(review, form.text("pastItem"));
     return OutcomePage.of(
@@ -122,9 +120,8 @@ public class HistoryController extends AbstractController {
 
   @POST
   @Path("removal")
-  public Response removeAll(MultivaluedMap<String, String> sent) {
+  public Response removeAll(FormData form) {
     Caller caller = businessUnit();
-    FormData form = new FormData(sent);
     String typed = form.text("reviews").replace(",", "");
     int reviews = typed.matches("\\d{1,9}") ? Integer.parseInt(typed) : 0;
     return OutcomePage.of(
@@ -143,7 +140,7 @@ public class HistoryController extends AbstractController {
   }
 
   private Response showForm(int status, Caller caller, RemovalPage form) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "history/removal.vm",
         HistoryListPage.subpage(caller, form.title()).failing(status != 200),

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
@@ -51,11 +50,11 @@ public class HistoryImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(MultivaluedMap<String, String> form, @Context HttpServletRequest http) {
+  public Response submit(FormData form, @Context HttpServletRequest http) {
     Caller caller = caller();
     return flow(caller)
         .submit(
-            new FormData(form),
+            form,
             UploadedFormFile.of(http),
             result ->
                 PageResponses.redirectTo(
@@ -79,7 +78,7 @@ public class HistoryImportController extends AbstractController {
             list + "/import/" + contents.code(),
             list),
         (status, view) ->
-            pages.show(
+            PageResponses.show(
                 status,
                 ImportFlow.TEMPLATE,
                 HistoryListPage.subpage(caller, title).failing(status != 200),

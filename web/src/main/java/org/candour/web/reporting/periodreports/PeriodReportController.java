@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.files.AttachmentService;
@@ -57,7 +56,7 @@ public class PeriodReportController extends AbstractController {
                   .keyOf(caller.user(), reference)
                   .orElseThrow(NotFoundException::new)));
     }
-    return pages.show(
+    return PageResponses.show(
         "periodreports/list.vm",
         Page.of(caller, MenuSection.BUSINESS, "Reports")
             .withBreadcrumbs(Link.to("Business", Urls.of("p", partnership, "business"))),
@@ -78,16 +77,11 @@ public class PeriodReportController extends AbstractController {
   @Path(REPORT)
   @Heavy
   public Response send(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      MultivaluedMap<String, String> fields) {
+      @PathParam("register") String type, @PathParam("period") String period, FormData fields) {
     ReportKey key = new ReportKey(type, period);
     return OutcomePage.of(
         periodReportService.send(
-            user(),
-            key,
-            attachments,
-            CommandOptions.now().confirmingMatches(new FormData(fields).matchReason())),
+            user(), key, attachments, CommandOptions.now().confirmingMatches(fields.matchReason())),
         report -> PageResponses.redirectTo(url(key), FlashMessage.PERIOD_REPORT_SENT),
         (status, reasons) -> {
           PeriodReportView report = require(key);
@@ -120,7 +114,7 @@ public class PeriodReportController extends AbstractController {
             .withSources(user(), new ReportKey(type, period))
             .orElseThrow(NotFoundException::new);
     ReportTable table = report.table(id).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "periodreports/sources.vm",
         subpage(report, table.title()),
         TableSourcesPage.of(report, table));
@@ -147,9 +141,8 @@ public class PeriodReportController extends AbstractController {
       @PathParam("register") String type,
       @PathParam("period") String period,
       @PathParam("section") String id,
-      MultivaluedMap<String, String> fields) {
+      FormData form) {
     ReportKey key = new ReportKey(type, period);
-    FormData form = new FormData(fields);
     SectionForm section = new SectionForm(id, form);
     if (!section.errors().isEmpty()) {
       return showSection(422, require(key), id, form, false, section.errors());
@@ -192,7 +185,7 @@ public class PeriodReportController extends AbstractController {
 
   private Response show(
       int status, PeriodReportView report, List<FieldError> errors, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "periodreports/report.vm",
         Page.of(report.caller(), MenuSection.BUSINESS, report.title())
@@ -213,7 +206,7 @@ public class PeriodReportController extends AbstractController {
     List<PeriodReportService.Author> authors =
         periodReportService.authors(
             report.caller().user(), new ReportKey(report.type().id(), report.period().id()), id);
-    return pages.show(
+    return PageResponses.show(
         status,
         "periodreports/section.vm",
         subpage(report, section.heading()).failing(!errors.isEmpty()),

@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.Casework;
@@ -64,9 +63,8 @@ public class ActionController extends AbstractController {
   /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> form) {
+  public Response send(FormData formData) {
     ActionView view = open();
-    FormData formData = new FormData(form);
     ActionForm actionForm = new ActionForm(view.action().action(), formData);
     List<FieldError> errors = actionForm.validate();
     return errors.isEmpty()
@@ -92,8 +90,8 @@ public class ActionController extends AbstractController {
   @POST
   @Path("{form: measure|book|check}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response impact(@PathParam("form") String form, MultivaluedMap<String, String> sent) {
-    return impactHandler(form).submit(new FormData(sent));
+  public Response impact(@PathParam("form") String form, FormData sent) {
+    return impactHandler(form).submit(sent);
   }
 
   private CommandFormHandler impactHandler(String form) {
@@ -111,7 +109,7 @@ public class ActionController extends AbstractController {
           default -> PlanForms.result(action);
         };
     String url = CaseHeader.url(view.caller(), view.reference()) + Urls.of("actions", number);
-    return new CommandFormHandler(casework, pages, view, chosen, url + Urls.of(form), url);
+    return new CommandFormHandler(casework, view, chosen, url + Urls.of(form), url);
   }
 
   private Outcome<?> execute(ActionView view, ActionForm form, CommandOptions options) {
@@ -154,7 +152,7 @@ public class ActionController extends AbstractController {
         view.caller().inBusinessUnit()
             ? accessService.contacts(view.caller().user(), view.reference())
             : List.of();
-    return pages.show(
+    return PageResponses.show(
         status,
         "actions/action.vm",
         Page.of(view.caller(), MenuSection.ACTIONS, "Action " + view.number())

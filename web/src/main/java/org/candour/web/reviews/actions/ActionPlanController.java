@@ -51,7 +51,7 @@ public class ActionPlanController extends AbstractController {
   @GET
   public Response plan(@QueryParam("done") @Nullable String done) {
     CaseView view = openCase();
-    return pages.show(
+    return PageResponses.show(
         "actions/plan.vm",
         CaseHeader.subpage(view, "Recommendations and actions")
             .withBanner(FlashMessage.textFor(done)),
@@ -81,9 +81,8 @@ public class ActionPlanController extends AbstractController {
   @POST
   @Path("add")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response add(MultivaluedMap<String, String> form) {
+  public Response add(FormData formData) {
     CaseView view = openAsBusinessUnit();
-    FormData formData = new FormData(form);
     AddActionsForm addActionsForm = new AddActionsForm(formData);
     List<FieldError> errors = addActionsForm.errors();
     if (!errors.isEmpty()) {
@@ -116,8 +115,8 @@ public class ActionPlanController extends AbstractController {
   @POST
   @Path("recommendations/{number}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response respond(@PathParam("number") String number, MultivaluedMap<String, String> sent) {
-    return responseHandler(number).submit(new FormData(sent));
+  public Response respond(@PathParam("number") String number, FormData sent) {
+    return responseHandler(number).submit(sent);
   }
 
   private CommandFormHandler responseHandler(String number) {
@@ -129,7 +128,6 @@ public class ActionPlanController extends AbstractController {
             found ->
                 new CommandFormHandler(
                     casework,
-                    pages,
                     view,
                     PlanForms.response(plan, found),
                     url + Urls.of("recommendations", number),
@@ -138,7 +136,7 @@ public class ActionPlanController extends AbstractController {
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "actions/add.vm",
         CaseHeader.subpage(view, "Add recommendations and actions").failing(!errors.isEmpty()),

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
@@ -59,7 +58,7 @@ public class ActionsController extends AbstractController {
       @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
-    return pages.show(
+    return PageResponses.show(
         "actions/actions.vm",
         Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
         ActionsPage.of(
@@ -71,9 +70,8 @@ public class ActionsController extends AbstractController {
 
   /** Sends reminders for all overdue actions, with one command per case. */
   @POST
-  public Response remind(MultivaluedMap<String, String> form) {
+  public Response remind(FormData formData) {
     Caller caller = caller();
-    FormData formData = new FormData(form);
     if (!caller.inBusinessUnit() || !formData.is("do", "remind")) {
       throw new NotFoundException();
     }
@@ -109,7 +107,7 @@ public class ActionsController extends AbstractController {
   public Response board() {
     Caller caller = caller();
     ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
-    return pages.show(
+    return PageResponses.show(
         "actions/board.vm",
         Page.of(caller, MenuSection.ACTIONS, "Board report")
             .withBreadcrumbs(ActionsPage.link(caller)),

@@ -10,7 +10,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseView;
@@ -77,9 +76,9 @@ public class ReviewerController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields) {
+  public Response send(FormData fields) {
     CommissionView view = open();
-    return CommissionForm.of(view, form, review, entry, new FormData(fields))
+    return CommissionForm.of(view, form, review, entry, fields)
         .map(this::submit)
         .orElseGet(
             () ->
@@ -129,14 +128,14 @@ public class ReviewerController extends AbstractController {
                 .orElse(List.of())
             : List.of();
     ReviewerPage page = ReviewerPage.of(view, documents, links);
-    return pages.show(
+    return PageResponses.show(
         "commission/reviewer.vm",
         CaseHeader.subpage(view.caseView(), page.heading()).withBanner(banner),
         page);
   }
 
   private Response showForm(int status, CommissionForm shown, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "commission/form.vm",
         CaseHeader.subpage(shown.view(), shown.kind().heading()).failing(!errors.isEmpty()),

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +29,7 @@ import org.candour.web.cases.CommandForm;
 import org.candour.web.cases.CommandFormHandler;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -47,7 +47,7 @@ public class ContactsController extends AbstractController {
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
     ContactsView view = open();
-    return pages.show(
+    return PageResponses.show(
         "contacts/contacts.vm",
         CaseHeader.subpage(view.caseView(), "Family contact")
             .withBanner(FlashMessage.textFor(done)),
@@ -74,7 +74,7 @@ public class ContactsController extends AbstractController {
   public Response person(
       @PathParam("member") String member, @QueryParam("done") @Nullable String done) {
     ContactsView view = open();
-    return pages.show(
+    return PageResponses.show(
         "contacts/contact.vm",
         CaseHeader.subpage(view.caseView(), "Contact with one person")
             .withBanner(FlashMessage.textFor(done)),
@@ -90,8 +90,8 @@ public class ContactsController extends AbstractController {
   @POST
   @Path("lead")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response nameLead(MultivaluedMap<String, String> sent) {
-    return lead().submit(new FormData(sent));
+  public Response nameLead(FormData sent) {
+    return lead().submit(sent);
   }
 
   @GET
@@ -103,8 +103,8 @@ public class ContactsController extends AbstractController {
   @POST
   @Path("practitioner")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response addPractitioner(MultivaluedMap<String, String> sent) {
-    return practitioner().submit(new FormData(sent));
+  public Response addPractitioner(FormData sent) {
+    return practitioner().submit(sent);
   }
 
   @GET
@@ -125,9 +125,8 @@ public class ContactsController extends AbstractController {
       @PathParam("form") String form,
       @QueryParam("review") @DefaultValue("") String review,
       @QueryParam("step") @DefaultValue("") String step,
-      MultivaluedMap<String, String> sent) {
-    return ofPerson(openToChange(), member, form, new ReviewStepKey(review, step))
-        .submit(new FormData(sent));
+      FormData sent) {
+    return ofPerson(openToChange(), member, form, new ReviewStepKey(review, step)).submit(sent);
   }
 
   @GET
@@ -139,9 +138,8 @@ public class ContactsController extends AbstractController {
   @POST
   @Path("promises/{promise}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response closePromise(
-      @PathParam("promise") String promise, MultivaluedMap<String, String> sent) {
-    return closing(promise).submit(new FormData(sent));
+  public Response closePromise(@PathParam("promise") String promise, FormData sent) {
+    return closing(promise).submit(sent);
   }
 
   private CommandFormHandler lead() {
@@ -209,7 +207,7 @@ public class ContactsController extends AbstractController {
 
   private CommandFormHandler handler(
       ContactsView view, CommandForm form, String action, String back) {
-    return new CommandFormHandler(casework, pages, view.caseView(), form, action, back);
+    return new CommandFormHandler(casework, view.caseView(), form, action, back);
   }
 
   private ContactsView open() {

@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +51,8 @@ public class DocumentController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields) {
+  public Response send(FormData data) {
     DocumentsView all = open();
-    FormData data = new FormData(fields);
     CommentForm form = new CommentForm(review, document, data);
     if (!form.errors().isEmpty()) {
       return show(422, all, data, form.errors(), null);
@@ -94,7 +92,7 @@ public class DocumentController extends AbstractController {
     DocumentView shown = all.find(review, document).orElseThrow(NotFoundException::new);
     List<String> missing = documentService.missingSections(all, shown).orElse(List.of());
     DocumentPage page = DocumentPage.of(all, shown, missing, data, errors);
-    return pages.show(
+    return PageResponses.show(
         status,
         "documents/document.vm",
         CaseHeader.subpage(view, page.name())

@@ -11,6 +11,7 @@ import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
 
 /** Lists the blank forms that the policy supplies. */
 @Path("p/{partnership}/document-templates")
@@ -22,7 +23,7 @@ public class DocumentTemplatesController extends AbstractController {
   @GET
   public Response list() {
     Caller caller = partnershipService.caller(user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         "documents/templates.vm",
         CaseHeader.page(caller, "Templates"),
         DocumentTemplatesPage.of(caller));

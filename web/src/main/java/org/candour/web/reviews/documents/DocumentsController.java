@@ -35,7 +35,7 @@ public class DocumentsController extends AbstractController {
       String here = CaseHeader.url(view.caller(), view.reference()) + "/documents";
       return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
-    return pages.show(
+    return PageResponses.show(
         "documents/documents.vm", CaseHeader.subpage(view, "Documents"), DocumentsPage.of(files));
   }
 }

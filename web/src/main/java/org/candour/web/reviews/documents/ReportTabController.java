@@ -30,7 +30,7 @@ public class ReportTabController extends AbstractController {
       String here = CaseHeader.url(view.caller(), view.reference()) + "/report";
       return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
-    return pages.show(
+    return PageResponses.show(
         "documents/report.vm", CaseHeader.subpage(view, "Report"), ReportTabPage.of(all));
   }
 }

@@ -8,7 +8,7 @@ import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.PublicFrame;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /** Chooses and renders what a visitor to a partnership's public page gets. */
 public record PublicSite(

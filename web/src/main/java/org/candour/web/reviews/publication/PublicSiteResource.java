@@ -13,7 +13,7 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.PublicUrl;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PublicPage;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
  * Serves a partnership's public page. It is not an MVC controller, because those set a cookie for

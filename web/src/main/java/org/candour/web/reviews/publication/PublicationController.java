@@ -47,7 +47,7 @@ public class PublicationController extends AbstractController {
           DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.tab(view)));
     }
     String[] key = open.split("/", 2);
-    return pages.show(
+    return PageResponses.show(
         "publication/publication.vm",
         CaseHeader.subpage(found.get().caseView(), "Publication")
             .withBanner(FlashMessage.textFor(done)),

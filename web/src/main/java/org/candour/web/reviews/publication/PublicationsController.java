@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Set;
@@ -37,8 +36,8 @@ public class PublicationsController extends AbstractController {
   }
 
   @POST
-  public Response turn(MultivaluedMap<String, String> fields) {
-    String state = new FormData(fields).text("page");
+  public Response turn(FormData fields) {
+    String state = fields.text("page");
     if (!Set.of("on", "off").contains(state)) {
       throw new BadRequestException();
     }
@@ -56,7 +55,7 @@ public class PublicationsController extends AbstractController {
   private Response show(int status, List<FieldError> errors, String banner) {
     PublicPageService.Settings settings =
         publicPage.settings(user()).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "publication/publications.vm",
         Page.of(settings.caller(), MenuSection.WORK, "Publications")

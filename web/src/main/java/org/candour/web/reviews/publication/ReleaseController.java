@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +81,7 @@ public class ReleaseController extends AbstractController {
   @POST
   @Heavy
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields) {
-    FormData form = new FormData(fields);
+  public Response send(FormData form) {
     long draft = form.text("draft").matches("[0-9]{1,9}") ? Long.parseLong(form.text("draft")) : 0;
     return switch (form.text("do")) {
       case "prepare" ->
@@ -154,8 +152,7 @@ public class ReleaseController extends AbstractController {
   @POST
   @Path("withdraw")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response withdraw(MultivaluedMap<String, String> fields) {
-    FormData form = new FormData(fields);
+  public Response withdraw(FormData form) {
     PublicationView view = view();
     if (form.text("urgent").isEmpty()) {
       return withdrawForm(
@@ -207,7 +204,7 @@ public class ReleaseController extends AbstractController {
 
   private Response tab(int status, FormData form, List<FieldError> errors) {
     PublicationView view = publications.view(user(), reference).orElseThrow(NotFoundException::new);
-    return pages.show(
+    return PageResponses.show(
         status,
         "publication/publication.vm",
         CaseHeader.subpage(view.caseView(), "Publication").failing(true),
@@ -217,7 +214,7 @@ public class ReleaseController extends AbstractController {
   private Response prepareForm(
       int status, PublicationView view, FormData form, List<FieldError> errors) {
     PrepareReleasePage page = PrepareReleasePage.of(view, release(view), form, errors);
-    return pages.show(
+    return PageResponses.show(
         status,
         "publication/prepare.vm",
         CaseHeader.subpage(view.caseView(), page.heading()).failing(!errors.isEmpty()),
@@ -226,7 +223,7 @@ public class ReleaseController extends AbstractController {
 
   private Response withdrawForm(
       int status, PublicationView view, FormData form, List<FieldError> errors) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "publication/withdraw.vm",
         CaseHeader.subpage(view.caseView(), "Withdraw the publication").failing(!errors.isEmpty()),

@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -51,9 +50,8 @@ public class LetterheadController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(LetterheadService.MAX_LOGO_BYTES + 64 * 1024)
   @Heavy
-  public Response save(MultivaluedMap<String, String> fields) {
+  public Response save(FormData form) {
     Caller caller = businessUnit();
-    FormData form = new FormData(fields);
     Optional<UploadedFormFile> logo = UploadedFormFile.of(request);
     LetterheadService.Update update =
         new LetterheadService.Update(
@@ -90,7 +88,7 @@ public class LetterheadController extends AbstractController {
   }
 
   private Response show(int status, Caller caller, LetterheadPage form, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "reports/letterhead.vm",
         Page.of(caller, MenuSection.POLICY, "Letterhead")

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -79,8 +78,7 @@ public class ReportController extends AbstractController {
   /** Submits, signs off or returns the report, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields) {
-    FormData form = new FormData(fields);
+  public Response send(FormData form) {
     long submission = number(form, "submission");
     ReportCommand command =
         switch (form.text("do")) {
@@ -146,8 +144,7 @@ public class ReportController extends AbstractController {
   @POST
   @Path("sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(@PathParam("section") String id, MultivaluedMap<String, String> fields) {
-    FormData form = new FormData(fields);
+  public Response save(@PathParam("section") String id, FormData form) {
     String text = form.text(ReportSectionPage.TEXT);
     long revision = number(form, "revision");
     ReportCommand command =
@@ -216,7 +213,7 @@ public class ReportController extends AbstractController {
 
   private Response show(
       int status, ReportView report, String reason, List<FieldError> errors, String banner) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "reports/report.vm",
         CaseHeader.subpage(report.caseView(), report.template().name())
@@ -227,7 +224,7 @@ public class ReportController extends AbstractController {
 
   private Response showForm(
       int status, ReportView report, ReportSectionPage form, @Nullable String done) {
-    return pages.show(
+    return PageResponses.show(
         status,
         "reports/section.vm",
         CaseHeader.subpage(report.caseView(), form.heading())

@@ -17,6 +17,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 
 /** Lists what is waiting for the user's signature, approval or confirmation. */
 @Path("p/{partnership}/approvals")
@@ -41,7 +42,7 @@ public class ApprovalsController extends AbstractController {
     HomeView.Pending pending =
         homeService.approvals(caller.user()).orElseThrow(NotFoundException::new);
     Instant at = clock.instant();
-    return pages.show(
+    return PageResponses.show(
         "worklist/approvals.vm",
         Page.of(caller, MenuSection.APPROVALS, "Approvals"),
         new ApprovalsPage(

@@ -23,6 +23,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 
 /** Serves the home page and, when a filter or page number is given, the full task list. */
 @Path("p/{partnership}/work")
@@ -57,18 +58,18 @@ public class WorkController extends AbstractController {
         HomePage.of(view, attention.all(view.caller(), view.pending(), home.attention()));
     Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
     return view.caller().role() == PrimaryRole.REVIEWER
-        ? pages.show(
+        ? PageResponses.show(
             page.template(),
             frame,
             ReviewerHomePage.of(page, view, commissionService.assignedTo(user).orElse(List.of())))
-        : pages.show(page.template(), frame, page);
+        : PageResponses.show(page.template(), frame, page);
   }
 
   private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {
     ListRows.Work work = listService.work(caller.user(), filter, page);
     boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
     Page frame = Page.of(caller, MenuSection.WORK, "Tasks");
-    return pages.show(
+    return PageResponses.show(
         "worklist/work.vm",
         frame.withBreadcrumbs(Link.to("Home", frame.home())),
         WorkPage.of(

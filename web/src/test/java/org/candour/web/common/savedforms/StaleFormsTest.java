@@ -13,17 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A form that was opened earlier")
 class StaleFormsTest {
   private static final Path PAGES = Path.of("src/main/resources/pages");
-  private static final Pattern FORM = Pattern.compile("(?s)<form\\b[^>]*method=\"post\".*?</form>");
+  private static final Pattern FORM = Pattern.compile("<form\\b[^>]*method=\"post\"|#@postForm\\(");
+  private static final Pattern NESTING =
+      Pattern.compile("<form\\b|#(?:@\\w+|if|foreach|define)\\(|(</form>|#\\{?end)");
   private static final Pattern MACRO = Pattern.compile("(?s)#macro\\((\\w+)(.*?)(?=#macro\\(|\\z)");
   private static final Pattern CALL = Pattern.compile("#@?(\\w+)\\(");
   private static final Pattern CONTROL =
@@ -32,7 +34,7 @@ class StaleFormsTest {
   /** The general merge, or a hidden field with which the controller merges or refuses by itself. */
   private static final Pattern PROTECTION =
       Pattern.compile(
-          "\\A<form[^>]* data-edits|type=\"hidden\" name=\"(shown|seen|revision|was)\"");
+          "\\A<form[^>]* data-edits|'(edits|seen)':|#hidden\\('(shown|seen|revision|was)'|type=\"hidden\" name=\"(shown|seen|revision|was)\"");
 
   private static final String EXAMPLE =
       """
@@ -69,7 +71,7 @@ class StaleFormsTest {
         (name, text) ->
             FORM.matcher(text)
                 .results()
-                .map(MatchResult::group)
+                .map(start -> block(text, start.start()))
                 .filter(
                     form ->
                         hasControls(form, macros, new HashSet<>())
@@ -84,6 +86,19 @@ class StaleFormsTest {
                 .stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList());
+  }
+
+  /** Returns the form that starts at this position. */
+  private static String block(String template, int start) {
+    Matcher boundary = NESTING.matcher(template).region(start, template.length());
+    int depth = 0;
+    while (boundary.find()) {
+      depth += boundary.group(1) == null ? 1 : -1;
+      if (depth == 0) {
+        return template.substring(start, boundary.end());
+      }
+    }
+    throw new AssertionError("A form is not closed");
   }
 
   private static boolean hasControls(String markup, Map<String, String> macros, Set<String> seen) {

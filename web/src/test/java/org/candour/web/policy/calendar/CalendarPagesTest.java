@@ -35,8 +35,8 @@ import org.candour.engine.calendar.MovedDate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,16 +160,15 @@ class CalendarPagesTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_which_dates_move_before_any_does(CasePageFixture scenes) {
-    CloseDaysForm form =
-        new CloseDaysForm(
+    FormPage preview =
+        CloseDaysController.preview(
             scenes.caller(),
-            formData("from-day", "5", "from-month", "6", "from-year", "2026", "name", WHY));
-    assertEquals(List.of(), form.errors());
+            impact(scenes, false, true),
+            List.of(Link.to("The panel, 5 June", "/m")));
     String html =
-        TestPageRenderer.page(
-            "calendar/close-check.vm",
-            CalendarUrls.below(scenes.caller(), "Close"),
-            form.page(impact(scenes, false, true), List.of(Link.to("The panel, 5 June", "/m"))));
+        TestPageRenderer.submitted(
+            CloseDaysController.flow(scenes.caller()).preview(data -> preview),
+            formData("from-day", "5", "from-month", "6", "from-year", "2026", "name", WHY));
     assertTrue(html.contains("href=\"/m\">The panel, 5 June"), html);
     assertTrue(html.contains("Nothing has changed yet."), html);
     boolean moves = !impact(scenes, false, true).moved().isEmpty();
@@ -182,14 +181,9 @@ class CalendarPagesTest {
 
   @Test
   void ask_again_for_what_is_missing_with_the_rest_kept() {
-    CloseDaysForm form =
-        new CloseDaysForm(scenes().caller(), formData("name", WHY, "until-day", "5"));
-    List<FieldError> errors = form.errors();
     String html =
-        TestPageRenderer.page(
-            "calendar/close-form.vm",
-            CalendarUrls.below(scenes().caller(), "Close"),
-            form.page(errors));
+        TestPageRenderer.submitted(
+            CloseDaysController.flow(scenes().caller()), formData("name", WHY, "until-day", "5"));
     assertTrue(html.contains("Enter the start date"), html);
     assertTrue(html.contains("The end date must have a day, a month and a year"), html);
     assertTrue(html.contains("value=\"Training &lt;b&gt;\""), html);

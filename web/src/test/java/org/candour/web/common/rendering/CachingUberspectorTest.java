@@ -1,4 +1,4 @@
-package org.candour.web.common;
+package org.candour.web.common.rendering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.candour.web.common;
+package org.candour.web.common.rendering;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -10,6 +10,9 @@ import java.util.Properties;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
 import org.candour.http.DemoSignIns;
+import org.candour.web.common.HtmlEscapingHandler;
+import org.candour.web.common.SessionExpiryView;
+import org.candour.web.common.form.FormView;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,7 @@ public class TemplateRenderer {
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
     all.putIfAbsent("posted", Map.of());
+    all.putIfAbsent("form", FormView.empty());
     all.put("confirmsMatches", false);
     all.putIfAbsent("demo", demo);
     engine.getTemplate(ROOT + template).merge(new Variables(all), out);
@@ -83,6 +87,7 @@ public class TemplateRenderer {
             ROOT + "common/parts.vm",
             ROOT + "cases/parts.vm",
             ROOT + "charts/parts.vm",
+            ROOT + "form/controls.vm",
             ROOT + "form/fields.vm",
             ROOT + "documents/parts.vm",
             ROOT + "family/parts.vm",

@@ -1,4 +1,4 @@
-package org.candour.web.common;
+package org.candour.web.common.rendering;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

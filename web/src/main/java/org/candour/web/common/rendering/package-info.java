@@ -1,0 +1,5 @@
+/** Renders Velocity templates. */
+@NullMarked
+package org.candour.web.common.rendering;
+
+import org.jspecify.annotations.NullMarked;

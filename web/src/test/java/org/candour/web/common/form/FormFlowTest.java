@@ -1,0 +1,124 @@
+package org.candour.web.common.form;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
+
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.rule.Reason;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageModel;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A form's flow")
+class FormFlowTest {
+  private static final Control<String> NAME =
+      Control.text("name", "The name", 5).required("Enter a name");
+  private static final Control<LocalDate> DAY =
+      Control.date("on", "The day")
+          .required("Enter the day")
+          .onlyIf(data -> data.is("dated", "yes"));
+  private static final FormData VALID = formData("name", "Ann", "key", "0123456789", "seen", "one");
+
+  private final List<CommandOptions> sent = new ArrayList<>();
+
+  @Test
+  void shows_each_invalid_field_with_the_input_and_runs_nothing() {
+    FormData data = formData("name", "Annabel", "dated", "yes");
+    Response response = submit(flow(), data, new Outcome.Done<>(""));
+
+    assertThat(response.getStatus()).isEqualTo(422);
+    assertThat(form(response).errors())
+        .containsExactly(
+            FieldError.input("name", "The name must be 5 characters or fewer"),
+            FieldError.input("on", "Enter the day"));
+    assertThat(form(response).data()).isEqualTo(data);
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void runs_the_command_only_once_its_preview_is_confirmed() {
+    FormFlow flow = flow().preview(data -> page("check"));
+
+    assertThat(model(submit(flow, VALID, new Outcome.Done<>(""))).template()).isEqualTo("check");
+    assertThat(
+            model(submit(flow, VALID.with("stage", "change"), new Outcome.Done<>(""))).template())
+        .isEqualTo("form");
+    assertThat(sent).isEmpty();
+    assertThat(submit(flow, VALID.with("stage", "send"), new Outcome.Done<>("")).getStatus())
+        .isEqualTo(303);
+    assertThat(sent.get(0).key()).contains("0123456789");
+    assertThat(sent.get(0).seen()).contains("one");
+  }
+
+  @Test
+  void places_a_refusal_at_its_control_if_the_form_has_one() {
+    List<Reason> reasons =
+        Stream.of("name", "until", "other").map(field -> Reason.input(field, "No.")).toList();
+    Response response =
+        submit(flow().refusalAt("until", "on"), VALID, new Outcome.Refused<>(reasons));
+
+    assertThat(response.getStatus()).isEqualTo(422);
+    assertThat(form(response).errors())
+        .extracting(FieldError::control)
+        .containsExactly("name", "on", "");
+  }
+
+  @Test
+  void needs_the_version_tag_and_offers_the_latest_after_a_conflict() {
+    FormFlow flow = flow().requiredVersion("one").reloading(() -> flow().version("two"));
+
+    assertThat(submit(flow, VALID.with("seen", ""), new Outcome.Done<>("")).getStatus())
+        .isEqualTo(428);
+    assertThat(sent).isEmpty();
+    Response conflict = submit(flow, VALID, new Outcome.KeyReused<>());
+    assertThat(conflict.getStatus()).isEqualTo(409);
+    assertThat(form(conflict).versionTag()).isEqualTo("two");
+  }
+
+  @Test
+  void records_a_past_event_only_if_the_form_offers_that() {
+    FormData past = VALID.with("basis", "report").with("happened", LocalDate.of(2026, 1, 14));
+    submit(flow(), past, new Outcome.Done<>(""));
+    submit(flow().acceptingPastEvent(), past, new Outcome.Done<>(""));
+
+    assertThat(sent)
+        .extracting(CommandOptions::basis)
+        .containsExactly(EntryBasis.ACT, EntryBasis.REPORT);
+  }
+
+  private Response submit(FormFlow flow, FormData data, Outcome<String> outcome) {
+    return flow.submit(
+        data,
+        options -> {
+          sent.add(options);
+          return outcome;
+        },
+        "/next",
+        FlashMessage.RECORDED);
+  }
+
+  private static FormFlow flow() {
+    return FormFlow.of(form -> page("form")).controls(NAME, DAY);
+  }
+
+  private static FormPage page(String template) {
+    return new FormPage(template, Page.plain("Example"), "");
+  }
+
+  private static PageModel model(Response response) {
+    return (PageModel) response.getEntity();
+  }
+
+  private static FormView form(Response response) {
+    return (FormView) model(response).variables().get("form");
+  }
+}
