@@ -41,6 +41,7 @@ import org.candour.application.messaging.mail.MailService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.organisations.OrganisationService;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.PolicyUpdateService;
 import org.candour.application.policy.SetupTaskService;

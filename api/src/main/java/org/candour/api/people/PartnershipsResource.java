@@ -9,7 +9,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.PartnershipService;
+import org.candour.application.people.partnerships.PartnershipService;
 
 /** REST endpoint listing the partnerships in which the caller has a role. */
 @Path("partnerships")

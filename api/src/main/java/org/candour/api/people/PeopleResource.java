@@ -31,13 +31,13 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.StoredEntry;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.MaxBodySize;
-import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ public class PeopleResource extends AbstractResource {
   @Inject PeopleService peopleService;
   @Inject ListService listService;
   @Inject AuditTrailService auditTrailService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   /**
    * Lists all people with their past, current and planned appointments, and the vacancies on a
@@ -85,7 +85,7 @@ public class PeopleResource extends AbstractResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response record(JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = user();
-    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handsOver = !email.hasServer();
     PeopleCommand command = PeopleCommandParser.read(json, caller().framework(), handsOver);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();

@@ -17,6 +17,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.AppointmentStatus;
@@ -230,7 +231,7 @@ public record PeopleResponse(
       people.add(
           new PersonResponse(
               person.value(),
-              view.names().getOrDefault(person.value(), person.value()),
+              PersonNames.nameOf(view.names(), person),
               view.roster().address(person).filter(address -> view.manages()),
               view.roster()
                   .contactDetails(person)

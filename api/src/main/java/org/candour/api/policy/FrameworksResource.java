@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
+import org.candour.application.people.partnerships.PartnershipService;
 
 /** REST endpoint for the published versions of a partnership's framework. */
 @Path("partnerships/{partnership}/frameworks")

@@ -3,8 +3,8 @@ package org.candour.api.policy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.config.FrameworkReader;
 import org.candour.domain.framework.Framework;
 

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.PartnershipService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.VisitSchedule;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -22,7 +21,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 
 /** Maps recommendation and action commands to case events. */
-record ActionEventMapper(CommandContext context, PartnershipData.Journal journal) {
+record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
 
   List<JournalEvent> eventsFor(ActionCommand command) {
     if (command instanceof ActionCommand.AgreeActions agreeActions) {
@@ -130,12 +129,10 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
               answers));
     }
     if (all.isEmpty()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  parts.isEmpty()
-                      ? Reason.input("actions", "Enter a recommendation or an action.")
-                      : Reason.input("recommends", "Enter the recommendation."))));
+      throw RollbackException.refused(
+          parts.isEmpty()
+              ? Reason.input("actions", "Enter a recommendation or an action.")
+              : Reason.input("recommends", "Enter the recommendation."));
     }
     return all;
   }

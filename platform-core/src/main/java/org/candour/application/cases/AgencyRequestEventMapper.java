@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -22,7 +21,7 @@ import org.candour.engine.assessment.StepStatus;
 
 /** Maps requests and reminders to agencies to events. */
 record AgencyRequestEventMapper(
-    CommandContext context, String caseId, PartnershipData.Journal journal) {
+    CommandContext context, String caseId, PartnershipData.StoredJournal journal) {
 
   List<JournalEvent> eventsFor(AgencyCommand command) {
     if (command instanceof AgencyCommand.AskAgencies askAgencies) {
@@ -80,11 +79,8 @@ record AgencyRequestEventMapper(
             (agency, day) ->
                 all.add(asking(askAgencies, Set.of(agency), Optional.of(day), Map.of())));
     if (all.isEmpty()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.input(
-                      "agencies", "Select at least one agency that has not already been asked."))));
+      throw RollbackException.refused(
+          Reason.input("agencies", "Select at least one agency that has not already been asked."));
     }
     return all;
   }

@@ -13,7 +13,6 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -52,49 +51,38 @@ public record CaseCommandHandler(CommandContext context) {
   public record UpdatedCase(
       CaseRow row, List<JournalEntry> entries, Assessment assessment, ByteString head) {}
 
-  /**
-   * Loads a case by reference. Rolls back if the caller has no access or has not made the required
-   * declarations.
-   */
-  public RequestContext.OpenedCase find(String reference) {
-    RequestContext.OpenedCase opened =
-        context
-            .request()
-            .open(reference)
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
-    return requireDeclarations(opened);
-  }
-
-  static RequestContext.OpenedCase requireDeclarations(RequestContext.OpenedCase opened) {
-    if (!opened.undeclared().isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(opened.blockingReasons()));
+  /** Appends any events, and returns the case as it then is. */
+  public RequestContext.OpenedCase appendAndReload(
+      RequestContext.OpenedCase opened, List<JournalEvent> events) {
+    if (events.isEmpty()) {
+      return opened;
     }
-    return opened;
+    append(opened.row(), opened.journal(), events);
+    return context.openCase(opened.row().reference());
   }
 
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public UpdatedCase append(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+      CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     Proposal proposal = context.proposal(events).notBefore(journal.entries());
     Ruling ruling = ruling(row, journal, proposal);
     if (ruling instanceof Ruling.Refused refused && !context.caller().inBusinessUnit()) {
       CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
       Assessment assessment = Engine.assess(caseFile, proposal.now(), proposal.now());
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              Engine.visibility(caseFile, assessment, context.person())
-                  .refusal(events, refused.reasons())));
+      throw RollbackException.refused(
+          Engine.visibility(caseFile, assessment, context.person())
+              .refusal(events, refused.reasons()));
     }
     return write(row, journal, CommandContext.requireAccepted(ruling));
   }
 
   /** Appends events that erase values, and returns the reloaded case. */
   public UpdatedCase erase(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+      CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     return new CaseEraser(this).erase(row, journal, events);
   }
 
-  private Ruling ruling(CaseRow row, PartnershipData.Journal journal, Proposal proposal) {
+  private Ruling ruling(CaseRow row, PartnershipData.StoredJournal journal, Proposal proposal) {
     CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
     return context
         .data()
@@ -109,7 +97,7 @@ public record CaseCommandHandler(CommandContext context) {
    * the transaction or being reported.
    */
   public Optional<UpdatedCase> appendIfAccepted(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+      CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     Proposal proposal = context.proposal(events).notBefore(journal.entries());
     return ruling(row, journal, proposal) instanceof Ruling.Admitted admitted
         ? Optional.of(write(row, journal, admitted.entries()))
@@ -117,7 +105,7 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private UpdatedCase write(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEntry> accepted) {
+      CaseRow row, PartnershipData.StoredJournal journal, List<JournalEntry> accepted) {
     List<JournalEntry> entries =
         new DisclosureGate(context).pass(Optional.of(row), journal.entries(), accepted);
     List<JournalEntry> all = new ArrayList<>(journal.entries());
@@ -193,13 +181,10 @@ public record CaseCommandHandler(CommandContext context) {
             .pathway(refer.type())
             .filter(ReviewType::isMatter)
             .isPresent()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.integrity(
-                          "basis",
-                          "This cannot be recorded as a past event, because it breaks a rule.")
-                      .withRemedy("Answer every required question."))));
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "basis", "This cannot be recorded as a past event, because it breaks a rule.")
+              .withRemedy("Answer every required question."));
     }
     JournalWriter writer = context.writer();
     writer.begin(id, derived.after());
@@ -211,7 +196,7 @@ public record CaseCommandHandler(CommandContext context) {
     Assessment after = derived.after().called(reference);
     ByteString head =
         writer.append(
-            id, all, PartnershipData.Journal.empty().head(), context.caller().framework());
+            id, all, PartnershipData.StoredJournal.empty().head(), context.caller().framework());
     context.data().cases().markCreated(id);
     CaseRow row = writer.openCase(id, after, head, derived.projection(), context.data().calendar());
     if (matter.isPresent()) {
@@ -239,7 +224,8 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   /** Appends the events of a command. The caller has checked the access to the case. */
-  public UpdatedCase onCase(CaseRow row, PartnershipData.Journal journal, CaseCommand command) {
+  public UpdatedCase onCase(
+      CaseRow row, PartnershipData.StoredJournal journal, CaseCommand command) {
     if (command instanceof ErasureCommand.Erase erase) {
       return new CaseEraser(this).erase(row, journal, erase);
     }
@@ -255,7 +241,7 @@ public record CaseCommandHandler(CommandContext context) {
     }
     if (event instanceof CorrectionEvent.Corrected correction
         && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
-      keepReadReturn(find(row.reference()), correction.place());
+      keepReadReturn(context.openCase(row.reference()), correction.place());
     }
     return append(row, journal, events);
   }
@@ -279,7 +265,7 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private List<JournalEvent> toEvents(
-      CaseRow row, PartnershipData.Journal journal, CaseCommand command) {
+      CaseRow row, PartnershipData.StoredJournal journal, CaseCommand command) {
     if (command instanceof ReviewCommand reviewCommand) {
       return new ReviewEventMapper(context, journal).eventsFor(reviewCommand);
     }

@@ -25,12 +25,12 @@ import org.candour.engine.assessment.CaseFile;
 record CaseEraser(CaseCommandHandler cases) {
 
   CaseCommandHandler.UpdatedCase erase(
-      CaseRow row, PartnershipData.Journal journal, ErasureCommand.Erase erase) {
+      CaseRow row, PartnershipData.StoredJournal journal, ErasureCommand.Erase erase) {
     return erase(row, journal, List.of(PersonalValueEraser.toEvent(erase, journal.entries())));
   }
 
   CaseCommandHandler.UpdatedCase erase(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+      CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     List<JournalEntry> entries =
         CommandContext.requireAccepted(
             Engine.validate(
@@ -63,7 +63,7 @@ record CaseEraser(CaseCommandHandler cases) {
   }
 
   private CaseCommandHandler.UpdatedCase reloadAndReproject(CaseRow row) {
-    PartnershipData.Journal left =
+    PartnershipData.StoredJournal left =
         cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id());
     CaseFile caseFile = cases.context().data().asCaseFile(row.id(), left);
     Assessment after = Engine.assess(caseFile, cases.latest(left.entries()), cases.context().now());

@@ -38,7 +38,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
             toResult(
                 context.request(),
                 followedUp(context, new CaseCommandHandler(context).refer(command))),
-        where -> replay(user, where));
+        where -> view(user, where));
   }
 
   /** Executes a command on a case. */
@@ -50,14 +50,14 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         options,
         Optional.of(reference),
         context -> {
-          RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(reference);
+          RequestContext.OpenedCase opened = context.openCase(reference);
           if (context.isStale(command, opened.journal().head())) {
             throw new RollbackException(
                 new Outcome.Changed<>(currentView(context.request(), opened)));
           }
           return toResult(context.request(), apply(context, opened, command));
         },
-        where -> replay(user, where));
+        where -> view(user, where));
   }
 
   /**
@@ -71,14 +71,12 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
             submission.hasKey(),
             request -> prepare(request, reference, submission),
             where ->
-                reread(
-                    user,
-                    where,
-                    view ->
-                        new Outcome.Done<>(
+                view(user, where)
+                    .map(
+                        view ->
                             submission.wantsCase()
                                 ? Receipt.of(view)
-                                : new Receipt(view.tag(), Optional.empty()))));
+                                : new Receipt(view.tag(), Optional.empty())));
     // The command was rolled back, so it could not log the access.
     return outcome instanceof Outcome.Changed
         ? reread(user, reference, view -> new Outcome.Changed<>(Receipt.of(view)))
@@ -88,16 +86,14 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
   private CommandRunner.Prepared<Receipt> prepare(
       RequestContext request, String reference, CaseSubmission submission) {
     RequestContext.OpenedCase opened =
-        request
-            .open(reference)
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+        request.open(reference).orElseThrow(() -> RollbackException.notFound("case"));
     CaseSubmission.Parsed parsed =
         submission.parser().apply(new CaseViewBuilder(request).frameworkOf(opened));
     return new CommandRunner.Prepared<>(
         parsed.command(),
         parsed.options(),
         context -> {
-          CaseCommandHandler.requireDeclarations(opened);
+          CommandContext.requireDeclarations(opened);
           if (context.isStale(parsed.command(), opened.journal().head())) {
             throw new RollbackException(new Outcome.Changed<>(Receipt.of(opened.journal().head())));
           }
@@ -137,14 +133,10 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         new CaseViewBuilder(request)
             .ofCase(
                 grown.row().id(),
-                new PartnershipData.Journal(grown.entries(), grown.head()),
+                new PartnershipData.StoredJournal(grown.entries(), grown.head()),
                 grown.assessment(),
                 grown.assessment());
     return new CommandRunner.Written<>(view, grown.row().reference());
-  }
-
-  private Outcome<CaseView> replay(TenantUser user, String reference) {
-    return reread(user, reference, Outcome.Done::new);
   }
 
   private <T> Outcome<T> reread(

@@ -13,6 +13,7 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.validation.Journal;
 
 /**
  * A case as shown to a user.
@@ -68,7 +70,7 @@ public record CaseView(
     String tag) {
   public CaseView {
     limited = Set.copyOf(limited);
-    history = List.copyOf(history);
+    history = Journal.of(history);
     unseen = List.copyOf(unseen);
     withheld = List.copyOf(withheld);
     partly = Set.copyOf(partly);
@@ -154,11 +156,7 @@ public record CaseView(
   /** Returns a formatter for the case's entries that shows people by name. */
   public CaseEntryFormatter formatter() {
     return new CaseEntryFormatter(
-        framework,
-        assessment,
-        frameworks,
-        history,
-        person -> names.getOrDefault(person.value(), person.value()));
+        framework, assessment, frameworks, history, person -> PersonNames.nameOf(names, person));
   }
 
   /**

@@ -42,7 +42,7 @@ public record CaseViewBuilder(RequestContext request) {
    * @param current the current assessment
    */
   public CaseView ofCase(
-      String id, PartnershipData.Journal journal, Assessment whole, Assessment current) {
+      String id, PartnershipData.StoredJournal journal, Assessment whole, Assessment current) {
     CaseFile caseFile = request.data().asCaseFile(id, journal);
     PersonId person = request.person();
     VisibleCase visible = Engine.visibleTo(caseFile, whole, current, person);

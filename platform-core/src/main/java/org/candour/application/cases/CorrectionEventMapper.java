@@ -1,6 +1,5 @@
 package org.candour.application.cases;
 
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.CorrectionCommand;
@@ -10,10 +9,10 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /** Maps corrections and responses to a meeting's record to events. */
-record CorrectionEventMapper(CommandContext context, PartnershipData.Journal journal) {
+record CorrectionEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
   JournalEvent eventFor(CorrectionCommand command) {
     if (command instanceof CorrectionCommand.AnswerRecord answerRecord) {
       return new CorrectionEvent.RecordAnswered(
@@ -35,7 +34,7 @@ record CorrectionEventMapper(CommandContext context, PartnershipData.Journal jou
   private RecordAnswered.Answer answer(CorrectionCommand.AnswerRecord answerRecord) {
     boolean confirms =
         answerRecord.answer() == RecordAnswered.Answer.RIGHT
-            && KnownEntry.upTo(Instant.MAX, journal.entries()).stream()
+            && Journal.of(journal.entries()).known().stream()
                 .filter(
                     known -> known.sequence() == answerRecord.place() && known.awaitsConfirmation())
                 .anyMatch(

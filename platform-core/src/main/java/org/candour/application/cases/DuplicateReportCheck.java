@@ -1,7 +1,5 @@
 package org.candour.application.cases;
 
-import java.util.List;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
@@ -46,7 +44,7 @@ final class DuplicateReportCheck implements CaseListener {
                         + row.reference()
                         + ".")
                 .withRemedy("Continue that report, or enter a date in another period.");
-        throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+        throw RollbackException.refused(reason);
       }
     }
   }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
@@ -39,7 +38,7 @@ final class ListedCaseCheck implements CaseListener {
       }
     }
     if (!reasons.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(reasons));
+      throw RollbackException.refused(reasons);
     }
   }
 

@@ -1,9 +1,7 @@
 package org.candour.application.cases;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -58,6 +56,6 @@ record NoticeEventMapper(CommandContext context, CaseRow row) {
   }
 
   private static void refuse(Reason reason) {
-    throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    throw RollbackException.refused(reason);
   }
 }

@@ -1,8 +1,6 @@
 package org.candour.application.cases;
 
-import java.util.List;
 import java.util.Map;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -61,12 +59,9 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
         && ReleaseStatus.of(command.review(), command.step(), loaded.journal().entries())
             .editions()
             .isEmpty()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.integrity("step", "This task is completed by publishing.")
-                      .withRemedy(
-                          "Prepare the publication and have a second person confirm it."))));
+      throw RollbackException.refused(
+          Reason.integrity("step", "This task is completed by publishing.")
+              .withRemedy("Prepare the publication and have a second person confirm it."));
     }
   }
 }

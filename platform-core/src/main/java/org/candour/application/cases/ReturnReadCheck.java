@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessLogRow;
@@ -42,7 +41,7 @@ public record ReturnReadCheck(
                       + ".")
               .withRemedy(
                   "Correct it in the case history instead. Its readers will see the correction.");
-      throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+      throw RollbackException.refused(reason);
     }
   }
 

@@ -10,7 +10,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 
 /** Maps referrals and commands on reviews and facts to events. */
-record ReviewEventMapper(CommandContext context, PartnershipData.Journal journal) {
+record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
   List<JournalEvent> eventsFor(ReviewCommand command) {
     if (command instanceof ReviewCommand.OpenReview openReview) {
       return opened(openReview);

@@ -2,7 +2,6 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.JournalEntry;
@@ -27,13 +26,10 @@ final class ScrutinyReportCheck implements CaseListener {
                         && step.equals(Optional.of(done.step())))
         && events.stream()
             .noneMatch(ScrutinyAuditEvent.ScrutinyReportSubmitted.class::isInstance)) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.integrity(
-                          "step",
-                          "This task is completed when the scrutineer submits their report.")
-                      .withRemedy("Open the audit under Scrutiny."))));
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "step", "This task is completed when the scrutineer submits their report.")
+              .withRemedy("Open the audit under Scrutiny."));
     }
   }
 }

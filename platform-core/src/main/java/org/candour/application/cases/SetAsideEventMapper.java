@@ -1,8 +1,6 @@
 package org.candour.application.cases;
 
-import java.util.List;
 import java.util.Map;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -33,19 +31,15 @@ record SetAsideEventMapper(CommandContext context) {
             .open(typed)
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity(
                                 "instead", "You do not have access to a case with that reference.")
                             .withRemedy("Check the reference, or leave it blank.")));
     if (other.assessment().mistake().isPresent()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("instead", "That case was also opened by mistake.")
               .withRemedy("Enter the reference of the correct case."));
     }
     return other.row().reference();
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.AgendaCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
@@ -42,19 +41,17 @@ record AgendaItemCommandHandler(
     MeetingCommandHandler work,
     MeetingStatus status,
     BodyFile bodyFile,
-    PartnershipData.Journal journal) {
+    PartnershipData.StoredJournal journal) {
 
-  PartnershipData.Journal list(AgendaCommand.ListItem listItem) {
-    RequestContext.OpenedCase opened = work.cases().find(listItem.reference());
+  PartnershipData.StoredJournal list(AgendaCommand.ListItem listItem) {
+    RequestContext.OpenedCase opened = work.cases().context().openCase(listItem.reference());
     CaseRow row = opened.row();
     // Listing a review makes the body's members its readers, so only a reader may list it.
     if (opened.assessment().review(listItem.review()).isPresent()
         && !work.change().request().reads(row.id(), listItem.review())) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.authority("You do not have access to this review yet.")
-                      .withRemedy("Ask the business unit to put it on the agenda."))));
+      throw RollbackException.refused(
+          Reason.authority("You do not have access to this review yet.")
+              .withRemedy("Ask the business unit to put it on the agenda."));
     }
     String item = Ids.next(work.now());
     JournalEvent listed =
@@ -70,7 +67,7 @@ record AgendaItemCommandHandler(
             status.startsAt(),
             Map.of());
     List<JournalEntry> inBody = work.accept(bodyFile, journal, listed);
-    PartnershipData.Journal after = appendToBoth(row, planned, journal, inBody);
+    PartnershipData.StoredJournal after = appendToBoth(row, planned, journal, inBody);
     work.tx()
         .meetings()
         .upsert(
@@ -97,24 +94,24 @@ record AgendaItemCommandHandler(
   }
 
   /** Appends to the case and to the body, in subject id order. */
-  private PartnershipData.Journal appendToBoth(
+  private PartnershipData.StoredJournal appendToBoth(
       CaseRow row,
       JournalEvent inCase,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       List<JournalEntry> inBody) {
     return appendToBoth(row, caseJournal(row), inCase, journal, inBody);
   }
 
-  private PartnershipData.Journal appendToBoth(
+  private PartnershipData.StoredJournal appendToBoth(
       CaseRow row,
-      PartnershipData.Journal ofCase,
+      PartnershipData.StoredJournal ofCase,
       JournalEvent inCase,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       List<JournalEntry> inBody) {
     if (row.id().compareTo(work.subject()) < 0) {
       work.cases().append(row, ofCase, List.of(inCase));
       // The step may have listed its case on this body's next agenda.
-      PartnershipData.Journal current = work.journal();
+      PartnershipData.StoredJournal current = work.journal();
       return current.head().equals(journal.head())
           ? work.append(journal, inBody)
           : work.append(
@@ -124,12 +121,12 @@ record AgendaItemCommandHandler(
                   current,
                   inBody.get(0).event()));
     }
-    PartnershipData.Journal after = work.append(journal, inBody);
+    PartnershipData.StoredJournal after = work.append(journal, inBody);
     work.cases().append(row, ofCase, List.of(inCase));
     return after;
   }
 
-  private PartnershipData.Journal caseJournal(CaseRow row) {
+  private PartnershipData.StoredJournal caseJournal(CaseRow row) {
     return work.change().data().journal(JournalSubject.ofCase(row.id()), row.id());
   }
 
@@ -137,22 +134,24 @@ record AgendaItemCommandHandler(
     return status.item(item).orElseThrow(MeetingCommandHandler::noSuchItem);
   }
 
-  PartnershipData.Journal invite(AgendaCommand.Invite invite) {
+  PartnershipData.StoredJournal invite(AgendaCommand.Invite invite) {
     ItemStanding item = item(invite.item());
     work.change().requireKnownPerson(invite.person());
     JournalEvent invited = new AgendaEvent.Invited(status.meeting(), item.item(), invite.person());
-    PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, invited));
+    PartnershipData.StoredJournal after =
+        work.append(journal, work.accept(bodyFile, journal, invited));
     work.tx()
         .meetings()
         .invite(work.partnership(), work.body(), status.meeting(), item.item(), invite.person());
     return after;
   }
 
-  PartnershipData.Journal endInvitation(AgendaCommand.EndInvitation endInvitation) {
+  PartnershipData.StoredJournal endInvitation(AgendaCommand.EndInvitation endInvitation) {
     ItemStanding item = item(endInvitation.item());
     JournalEvent ended =
         new AgendaEvent.InvitationEnded(status.meeting(), item.item(), endInvitation.person());
-    PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, ended));
+    PartnershipData.StoredJournal after =
+        work.append(journal, work.accept(bodyFile, journal, ended));
     work.tx()
         .meetings()
         .uninvite(
@@ -161,7 +160,7 @@ record AgendaItemCommandHandler(
   }
 
   /** Returns the snapshot of the sitting that is stored with a decision. */
-  static Sitting sitting(ItemStanding item, PartnershipData.Journal journal) {
+  static Sitting sitting(ItemStanding item, PartnershipData.StoredJournal journal) {
     Sitting s = item.sitting();
     return new Sitting(
         s.body(),
@@ -178,10 +177,10 @@ record AgendaItemCommandHandler(
   }
 
   /** Records the body's decision, or its settlement of a disagreement escalated to it. */
-  PartnershipData.Journal decide(AgendaCommand.DecideItem decideItem) {
+  PartnershipData.StoredJournal decide(AgendaCommand.DecideItem decideItem) {
     ItemStanding item = item(decideItem.item());
     CaseRow row = work.caseOf(item);
-    PartnershipData.Journal ofCase = caseJournal(row);
+    PartnershipData.StoredJournal ofCase = caseJournal(row);
     Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(decideItem.votes()));
     JournalEvent event =
         isEndorsement(item, row, ofCase)
@@ -206,7 +205,8 @@ record AgendaItemCommandHandler(
   }
 
   /** Returns whether the body endorses another party's decision rather than making its own. */
-  private boolean isEndorsement(ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
+  private boolean isEndorsement(
+      ItemStanding item, CaseRow row, PartnershipData.StoredJournal ofCase) {
     return currentAssessment(row, ofCase)
         .review(item.review())
         .flatMap(review -> review.type().step(item.step()))
@@ -214,7 +214,7 @@ record AgendaItemCommandHandler(
         .isPresent();
   }
 
-  private Assessment currentAssessment(CaseRow row, PartnershipData.Journal ofCase) {
+  private Assessment currentAssessment(CaseRow row, PartnershipData.StoredJournal ofCase) {
     Instant known = work.cases().latest(ofCase.entries());
     return Engine.assess(work.change().data().asCaseFile(row.id(), ofCase), known, known);
   }
@@ -223,10 +223,10 @@ record AgendaItemCommandHandler(
    * Records that the body cannot agree. This raises a disagreement, or escalates the one that it
    * was considering.
    */
-  PartnershipData.Journal disagree(AgendaCommand.DisagreeOnItem disagreeOnItem) {
+  PartnershipData.StoredJournal disagree(AgendaCommand.DisagreeOnItem disagreeOnItem) {
     ItemStanding item = item(disagreeOnItem.item());
     CaseRow row = work.caseOf(item);
-    PartnershipData.Journal ofCase = caseJournal(row);
+    PartnershipData.StoredJournal ofCase = caseJournal(row);
     Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(disagreeOnItem.votes()));
     Map<String, Value> reason = Map.of("reason", new Value.Text(disagreeOnItem.reason()));
     JournalEvent goesUp =
@@ -247,7 +247,7 @@ record AgendaItemCommandHandler(
    * one.
    */
   private Optional<Integer> nextEscalationLevel(
-      ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
+      ItemStanding item, CaseRow row, PartnershipData.StoredJournal ofCase) {
     Assessment assessment = currentAssessment(row, ofCase);
     return assessment
         .review(item.review())
@@ -266,15 +266,15 @@ record AgendaItemCommandHandler(
     return owner.orElse(null) instanceof Owner.OfBody ofBody && ofBody.body().equals(work.body());
   }
 
-  private PartnershipData.Journal conclude(
+  private PartnershipData.StoredJournal conclude(
       CaseRow row,
-      PartnershipData.Journal ofCase,
+      PartnershipData.StoredJournal ofCase,
       JournalEvent inCase,
       String option,
       ItemStanding item) {
     JournalEvent concluded = new AgendaEvent.ItemConcluded(status.meeting(), item.item(), option);
     List<JournalEntry> inBody = work.accept(bodyFile, journal, concluded);
-    PartnershipData.Journal after = appendToBoth(row, ofCase, inCase, journal, inBody);
+    PartnershipData.StoredJournal after = appendToBoth(row, ofCase, inCase, journal, inBody);
     work.tx()
         .meetings()
         .upsertItem(

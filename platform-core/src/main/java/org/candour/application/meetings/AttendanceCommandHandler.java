@@ -10,7 +10,6 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
@@ -64,12 +63,13 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
   }
 
   /** Changes how a person attends by recording a departure and a new arrival in one transaction. */
-  PartnershipData.Journal changeAttendance(
+  PartnershipData.StoredJournal changeAttendance(
       AttendanceCommand.AttendOtherwise attendOtherwise,
       BodyFile bodyFile,
-      PartnershipData.Journal journal) {
+      PartnershipData.StoredJournal journal) {
     JournalEvent left = toEvent(new AttendanceCommand.Depart(attendOtherwise.as().person()));
-    PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, left));
+    PartnershipData.StoredJournal after =
+        work.append(journal, work.accept(bodyFile, journal, left));
     BodyFile without = work.bodyFile(after, Optional.of(meeting));
     EventTime happened = work.change().happened();
     return updateCases(
@@ -87,10 +87,10 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * Withdraws the incorrect entry, and records the corrected attendance in every case whose
    * decision depends on it.
    */
-  PartnershipData.Journal correct(
+  PartnershipData.StoredJournal correct(
       AttendanceCommand.CorrectAttendance correctAttendance,
       BodyFile bodyFile,
-      PartnershipData.Journal journal) {
+      PartnershipData.StoredJournal journal) {
     JournalEvent withdrawn =
         new Corrected(
             correctAttendance.place(),
@@ -104,8 +104,8 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * Records an arrival, departure, change of chair or interest. If it affects an item that has
    * already been concluded, that item's case is updated.
    */
-  PartnershipData.Journal record(
-      MeetingCommand command, BodyFile bodyFile, PartnershipData.Journal journal) {
+  PartnershipData.StoredJournal record(
+      MeetingCommand command, BodyFile bodyFile, PartnershipData.StoredJournal journal) {
     JournalEvent event = toEvent(command);
     EventTime happened = work.change().happened();
     List<JournalEntry> inBody = work.accept(bodyFile, journal, event);
@@ -150,8 +150,8 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * Records the attendance at decision time in the cases of the matching items. This may invalidate
    * a decision, so it requires a member of the business unit with access to the case.
    */
-  private PartnershipData.Journal updateCases(
-      PartnershipData.Journal after, BiPredicate<String, EventTime> which) {
+  private PartnershipData.StoredJournal updateCases(
+      PartnershipData.StoredJournal after, BiPredicate<String, EventTime> which) {
     return updateCases(after, which, this::requirePermission);
   }
 
@@ -161,18 +161,16 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
         cases.context().caller().inBusinessUnit()
             && work.change().request().open(work.caseOf(item)).isPresent();
     if (!may) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.authority(
-                          "Only the business unit can change the attendance once a decision has been recorded.")
-                      .withRemedy(
-                          "Ask a member of the business unit who has access to every case on the agenda."))));
+      throw RollbackException.refused(
+          Reason.authority(
+                  "Only the business unit can change the attendance once a decision has been recorded.")
+              .withRemedy(
+                  "Ask a member of the business unit who has access to every case on the agenda."));
     }
   }
 
-  private PartnershipData.Journal updateCases(
-      PartnershipData.Journal after,
+  private PartnershipData.StoredJournal updateCases(
+      PartnershipData.StoredJournal after,
       BiPredicate<String, EventTime> which,
       Consumer<ItemStanding> first) {
     BodyFile corrected = work.bodyFile(after, Optional.of(meeting));
@@ -193,7 +191,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
   }
 
   /** Returns when each item of the meeting was last concluded. */
-  private Map<String, EventTime> concluded(PartnershipData.Journal journal) {
+  private Map<String, EventTime> concluded(PartnershipData.StoredJournal journal) {
     Map<String, EventTime> concluded = new LinkedHashMap<>();
     for (JournalEntry entry : journal.entries()) {
       if (entry.event() instanceof ItemConcluded itemConcluded
@@ -204,7 +202,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
     return concluded;
   }
 
-  private void updateCase(ItemStanding item, PartnershipData.Journal after) {
+  private void updateCase(ItemStanding item, PartnershipData.StoredJournal after) {
     CaseRow row = work.caseOf(item);
     JournalEvent told =
         new DecisionEvent.AttendanceCorrected(

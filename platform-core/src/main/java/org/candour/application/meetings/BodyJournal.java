@@ -16,7 +16,7 @@ public record BodyJournal(CommandContext context, String body) {
   public JournalEntry add(String meeting, JournalEvent event) {
     MeetingCommandHandler handler =
         new MeetingCommandHandler(new CaseCommandHandler(context), body);
-    PartnershipData.Journal journal = handler.journal();
+    PartnershipData.StoredJournal journal = handler.journal();
     JournalEntry entry =
         handler.accept(handler.bodyFile(journal, Optional.of(meeting)), journal, event).get(0);
     handler.append(journal, List.of(entry));

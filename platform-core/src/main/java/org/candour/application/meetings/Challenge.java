@@ -1,12 +1,12 @@
 package org.candour.application.meetings;
 
-import java.time.Instant;
 import java.util.List;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -18,8 +18,7 @@ public record Challenge(long sequence, EventTime since, String text) {
 
   /** Returns the unanswered challenges in a case journal. */
   public static List<Challenge> unanswered(List<JournalEntry> journal) {
-    List<KnownEntry> known =
-        KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::isActive).toList();
+    List<KnownEntry> known = Journal.of(journal).active().toList();
     List<Long> answered =
         known.stream()
             .map(KnownEntry::event)

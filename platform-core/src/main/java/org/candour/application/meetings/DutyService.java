@@ -89,7 +89,8 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         user, command, duty, options, (handler, journal) -> handler.erase(journal, command));
   }
 
-  private static BiFunction<MeetingCommandHandler, PartnershipData.Journal, PartnershipData.Journal>
+  private static BiFunction<
+          MeetingCommandHandler, PartnershipData.StoredJournal, PartnershipData.StoredJournal>
       appending(JournalEvent event) {
     return (handler, journal) ->
         handler.append(
@@ -101,7 +102,9 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
       Command command,
       String duty,
       CommandOptions options,
-      BiFunction<MeetingCommandHandler, PartnershipData.Journal, PartnershipData.Journal> update) {
+      BiFunction<
+              MeetingCommandHandler, PartnershipData.StoredJournal, PartnershipData.StoredJournal>
+          update) {
     return runner.write(
         user,
         command,
@@ -111,16 +114,13 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
           String body = body(context.caller(), duty);
           MeetingCommandHandler handler =
               new MeetingCommandHandler(new CaseCommandHandler(context), body);
-          PartnershipData.Journal after = update.apply(handler, handler.journal());
+          PartnershipData.StoredJournal after = update.apply(handler, handler.journal());
           RecurringDutyCalculator calculator = routines(context.request());
           calculator.rebuildDeadlines(body, after);
           return new CommandRunner.Written<>(
               calculator.of(context.caller().framework(), user.person(), body, after), body);
         },
-        body ->
-            of(user, body)
-                .<Outcome<BodyView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("body")));
+        body -> of(user, body));
   }
 
   private static RecurringDutyCalculator routines(RequestContext request) {
@@ -132,6 +132,6 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
     return Optional.ofNullable(caller.framework().duties().get(duty))
         .map(RecurringDuty::body)
         .map(body -> body.orElse(BodyFile.NO_BODY))
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("duty")));
+        .orElseThrow(() -> RollbackException.notFound("duty"));
   }
 }

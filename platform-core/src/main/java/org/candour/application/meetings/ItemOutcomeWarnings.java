@@ -1,6 +1,5 @@
 package org.candour.application.meetings;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
       return List.of(
           "This case was closed because it was opened by mistake, so there is nothing to decide.");
     }
-    return KnownEntry.upTo(Instant.MAX, file.caseFile().journal()).stream()
+    return file.caseFile().journal().known().stream()
         .filter(
             known ->
                 known.event().basedOnSitting().filter(sitting -> isOf(item, sitting)).isPresent())

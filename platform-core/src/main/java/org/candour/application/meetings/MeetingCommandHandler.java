@@ -9,7 +9,6 @@ import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.disclosure.DisclosureGate;
@@ -63,26 +62,26 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return Ids.ofBody(body);
   }
 
-  PartnershipData.Journal journal() {
+  PartnershipData.StoredJournal journal() {
     return change().data().journal(JournalSubject.ofBody(body), subject());
   }
 
-  BodyFile bodyFile(PartnershipData.Journal journal, Optional<String> meeting) {
+  BodyFile bodyFile(PartnershipData.StoredJournal journal, Optional<String> meeting) {
     return change().data().bodyFile(body, journal, meeting, now());
   }
 
   /** The body's journal after a command, with the meeting id. */
-  record UpdatedMeeting(PartnershipData.Journal journal, String meeting) {}
+  record UpdatedMeeting(PartnershipData.StoredJournal journal, String meeting) {}
 
   UpdatedMeeting call(EventTime startsAt, MeetingMode mode) {
-    PartnershipData.Journal journal = journal();
+    PartnershipData.StoredJournal journal = journal();
     String meeting = Ids.next(now());
     List<JournalEntry> entries =
         accept(
             bodyFile(journal, Optional.empty()),
             journal,
             new MeetingEvent.MeetingCalled(meeting, startsAt, mode));
-    PartnershipData.Journal after = append(journal, entries);
+    PartnershipData.StoredJournal after = append(journal, entries);
     tx().meetings()
         .upsert(partnership(), new MeetingRow(body, meeting, startsAt.start(), "called", 0));
     new RecurringDutyCalculator(partnership(), tx(), change().data(), now())
@@ -96,27 +95,30 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
   }
 
   List<JournalEntry> accept(
-      BodyFile bodyFile, PartnershipData.Journal journal, JournalEvent event) {
+      BodyFile bodyFile, PartnershipData.StoredJournal journal, JournalEvent event) {
     return CommandContext.requireAccepted(
         Engine.validate(bodyFile, change().proposal(List.of(event)).notBefore(journal.entries())));
   }
 
-  PartnershipData.Journal append(PartnershipData.Journal journal, List<JournalEntry> accepted) {
+  PartnershipData.StoredJournal append(
+      PartnershipData.StoredJournal journal, List<JournalEntry> accepted) {
     List<JournalEntry> entries =
         new DisclosureGate(change()).pass(Optional.empty(), journal.entries(), accepted);
     ByteString head =
         change().writer().append(subject(), entries, journal.head(), change().caller().framework());
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    return new PartnershipData.Journal(all, head);
+    return new PartnershipData.StoredJournal(all, head);
   }
 
   /** Erases the values if the engine accepts the command, and returns the reloaded journal. */
-  PartnershipData.Journal erase(PartnershipData.Journal journal, ErasureCommand.Erase erase) {
+  PartnershipData.StoredJournal erase(
+      PartnershipData.StoredJournal journal, ErasureCommand.Erase erase) {
     return eraseValues(journal, PersonalValueEraser.toEvent(erase, journal.entries()));
   }
 
-  PartnershipData.Journal eraseValues(PartnershipData.Journal journal, ValuesErased event) {
+  PartnershipData.StoredJournal eraseValues(
+      PartnershipData.StoredJournal journal, ValuesErased event) {
     event.erased().stream()
         .flatMap(value -> MeetingRecords.casesOf(value, journal.entries()).stream())
         .distinct()
@@ -135,11 +137,12 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     Optional<Reason> held =
         Engine.erasureHold(change().data().cases().load(caseId, now()).caseFile());
     if (held.isPresent() && change().caller().inBusinessUnit()) {
-      throw new RollbackException(new Outcome.Refused<>(List.of(held.get())));
+      throw RollbackException.refused(held.get());
     }
   }
 
-  PartnershipData.Journal erase(PartnershipData.Journal journal, List<JournalEvent> events) {
+  PartnershipData.StoredJournal erase(
+      PartnershipData.StoredJournal journal, List<JournalEvent> events) {
 
     append(
         journal,
@@ -149,11 +152,12 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return journal();
   }
 
-  UpdatedMeeting handle(String meeting, PartnershipData.Journal journal, MeetingCommand command) {
+  UpdatedMeeting handle(
+      String meeting, PartnershipData.StoredJournal journal, MeetingCommand command) {
     BodyFile bodyFile = bodyFile(journal, Optional.of(meeting));
     MeetingStatus status =
         Engine.assess(bodyFile, meeting, asOf())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
+            .orElseThrow(() -> RollbackException.notFound("meeting"));
     AttendanceCommandHandler attendance = new AttendanceCommandHandler(this, meeting);
     AgendaItemCommandHandler items = new AgendaItemCommandHandler(this, status, bodyFile, journal);
     MeetingRescheduler rescheduler = new MeetingRescheduler(this, status, bodyFile, journal);
@@ -209,24 +213,28 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
   }
 
   /** An item can bring guests and the holders of conditional seats. */
-  private UpdatedMeeting withInvitationsUpdated(PartnershipData.Journal after, String meeting) {
+  private UpdatedMeeting withInvitationsUpdated(
+      PartnershipData.StoredJournal after, String meeting) {
     invitations().followMembership(body, meeting, after);
     return new UpdatedMeeting(after, meeting);
   }
 
-  private PartnershipData.Journal setDetails(
-      MeetingDetails details, BodyFile bodyFile, PartnershipData.Journal journal, String meeting) {
-    PartnershipData.Journal after =
+  private PartnershipData.StoredJournal setDetails(
+      MeetingDetails details,
+      BodyFile bodyFile,
+      PartnershipData.StoredJournal journal,
+      String meeting) {
+    PartnershipData.StoredJournal after =
         append(journal, accept(bodyFile, journal, details.toEvent(meeting)));
     invitations().changed(body, meeting, after);
     return after;
   }
 
   /** Records the response. A deputy attending instead is sent the invitation. */
-  private PartnershipData.Journal recordResponse(
+  private PartnershipData.StoredJournal recordResponse(
       ScheduleCommand.AnswerInvitation answerInvitation,
       BodyFile bodyFile,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       String meeting) {
     change().requireKnownPerson(answerInvitation.person());
     JournalEvent answered =
@@ -235,7 +243,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
             answerInvitation.person(),
             answerInvitation.comes(),
             answerInvitation.deputy());
-    PartnershipData.Journal after = append(journal, accept(bodyFile, journal, answered));
+    PartnershipData.StoredJournal after = append(journal, accept(bodyFile, journal, answered));
     invitations().followMembership(body, meeting, after);
     return after;
   }
@@ -274,24 +282,21 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
             .map(RequestContext.OpenedCase::blockingReasons)
             .orElseThrow(MeetingCommandHandler::noSuchItem);
     if (!against.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(against));
+      throw RollbackException.refused(against);
     }
   }
 
   /** Returns the refusal used both for a missing item and for one hidden from the caller. */
   static RollbackException noSuchItem() {
-    return new RollbackException(
-        new Outcome.Refused<>(
-            List.of(
-                Reason.integrity(
-                        "item", "That item is not on the agenda, or you do not have access to it.")
-                    .withRemedy("Select an item from the agenda."))));
+    return RollbackException.refused(
+        Reason.integrity("item", "That item is not on the agenda, or you do not have access to it.")
+            .withRemedy("Select an item from the agenda."));
   }
 
   CaseRow caseOf(ItemStanding item) {
     return tx().cases()
         .byId(partnership(), item.caseId())
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+        .orElseThrow(() -> RollbackException.notFound("case"));
   }
 
   /**

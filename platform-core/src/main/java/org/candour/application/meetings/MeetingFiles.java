@@ -3,7 +3,6 @@ package org.candour.application.meetings;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -33,7 +32,7 @@ public record MeetingFiles(RequestContext request) {
         .toList();
   }
 
-  private PartnershipData.Journal journal(String body) {
+  private PartnershipData.StoredJournal journal(String body) {
     return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
   }
 
@@ -46,7 +45,7 @@ public record MeetingFiles(RequestContext request) {
   /** Attaches the file and returns the sequence number of the entry. */
   public static long attach(CommandContext context, String body, MeetingFileAttached event) {
     MeetingCommandHandler handler = entries(context, body, event.meeting());
-    PartnershipData.Journal journal = handler.journal();
+    PartnershipData.StoredJournal journal = handler.journal();
     List<JournalEntry> admitted = accept(handler, journal, event);
     handler.append(journal, admitted);
     return admitted.get(0).sequence();
@@ -55,13 +54,15 @@ public record MeetingFiles(RequestContext request) {
   private static MeetingCommandHandler entries(
       CommandContext context, String body, String meeting) {
     if (new MeetingFiles(context.request()).open(body, meeting).isEmpty()) {
-      throw new RollbackException(new Outcome.NotFound<>("meeting"));
+      throw RollbackException.notFound("meeting");
     }
     return new MeetingCommandHandler(new CaseCommandHandler(context), body);
   }
 
   private static List<JournalEntry> accept(
-      MeetingCommandHandler handler, PartnershipData.Journal journal, MeetingFileAttached event) {
+      MeetingCommandHandler handler,
+      PartnershipData.StoredJournal journal,
+      MeetingFileAttached event) {
     return handler.accept(handler.bodyFile(journal, Optional.of(event.meeting())), journal, event);
   }
 }

@@ -117,7 +117,7 @@ record MeetingFollowUp(MeetingCommandHandler work) {
       if (step.state() != StepStatus.State.OPEN || !isMetByMeeting(step.step())) {
         continue;
       }
-      PartnershipData.Journal journal =
+      PartnershipData.StoredJournal journal =
           work.change().data().cases().load(row, work.now()).journal();
       ProgressEvent.StepDone done =
           new ProgressEvent.StepDone(
@@ -130,7 +130,7 @@ record MeetingFollowUp(MeetingCommandHandler work) {
 
   /** A withdrawn entry counts, so that later attendance does not undo a correction. */
   private static boolean isRecorded(
-      ProgressEvent.StepDone done, LocalDate day, PartnershipData.Journal journal) {
+      ProgressEvent.StepDone done, LocalDate day, PartnershipData.StoredJournal journal) {
     return journal.entries().stream()
         .anyMatch(
             entry ->

@@ -37,10 +37,10 @@ record MeetingRescheduler(
     MeetingCommandHandler work,
     MeetingStatus status,
     BodyFile bodyFile,
-    PartnershipData.Journal journal) {
+    PartnershipData.StoredJournal journal) {
 
-  PartnershipData.Journal move(ScheduleCommand.MoveMeeting moveMeeting) {
-    PartnershipData.Journal after =
+  PartnershipData.StoredJournal move(ScheduleCommand.MoveMeeting moveMeeting) {
+    PartnershipData.StoredJournal after =
         appendToAll(
             new MeetingEvent.MeetingMoved(status.meeting(), moveMeeting.startsAt()),
             item ->
@@ -55,8 +55,8 @@ record MeetingRescheduler(
     return updateProjections(after, moveMeeting.startsAt(), "called");
   }
 
-  PartnershipData.Journal cancel(ScheduleCommand.CallOffMeeting callOffMeeting) {
-    PartnershipData.Journal after =
+  PartnershipData.StoredJournal cancel(ScheduleCommand.CallOffMeeting callOffMeeting) {
+    PartnershipData.StoredJournal after =
         appendToAll(
             new MeetingEvent.MeetingCalledOff(
                 status.meeting(), Map.of("reason", new Value.Text(callOffMeeting.reason()))),
@@ -67,8 +67,8 @@ record MeetingRescheduler(
     return updateProjections(after, status.startsAt(), MeetingService.CALLED_OFF);
   }
 
-  private PartnershipData.Journal updateProjections(
-      PartnershipData.Journal after, EventTime startsAt, String state) {
+  private PartnershipData.StoredJournal updateProjections(
+      PartnershipData.StoredJournal after, EventTime startsAt, String state) {
     work.tx()
         .meetings()
         .upsert(
@@ -105,19 +105,19 @@ record MeetingRescheduler(
   }
 
   /** Appends to the body and to each case, in subject id order. */
-  private PartnershipData.Journal appendToAll(
+  private PartnershipData.StoredJournal appendToAll(
       JournalEvent inBody, Function<ItemStanding, JournalEvent> inCase) {
     List<JournalEntry> entries = work.accept(bodyFile, journal, inBody);
     List<Reason> against = new ArrayList<>();
     undecidedItems().stream()
         .filter(this::sortsBeforeBody)
         .forEach(item -> against.addAll(appendToCase(item, inCase.apply(item))));
-    PartnershipData.Journal after = work.append(journal, entries);
+    PartnershipData.StoredJournal after = work.append(journal, entries);
     undecidedItems().stream()
         .filter(item -> !sortsBeforeBody(item))
         .forEach(item -> against.addAll(appendToCase(item, inCase.apply(item))));
     if (!against.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(against.stream().distinct().toList()));
+      throw RollbackException.refused(against.stream().distinct().toList());
     }
     return after;
   }
@@ -133,7 +133,7 @@ record MeetingRescheduler(
   private List<Reason> appendToCase(ItemStanding item, JournalEvent event) {
     CaseRow row = work.caseOf(item);
     CaseCommandHandler cases = work.cases();
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id());
     if (settledElsewhere(item, row, journal)) {
       cases.appendIfAccepted(row, journal, List.of(event));
@@ -155,7 +155,7 @@ record MeetingRescheduler(
    * with it.
    */
   private boolean settledElsewhere(
-      ItemStanding item, CaseRow row, PartnershipData.Journal journalOfCase) {
+      ItemStanding item, CaseRow row, PartnershipData.StoredJournal journalOfCase) {
     return Engine.assess(
             work.change().data().asCaseFile(row.id(), journalOfCase),
             work.cases().latest(journalOfCase.entries()),

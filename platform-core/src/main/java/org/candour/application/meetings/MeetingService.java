@@ -24,6 +24,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.AttendanceFigures;
@@ -51,7 +52,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
               body,
               new MeetingFollowUp(handler).afterBooking(handler.call(startsAt, mode)));
         },
-        where -> replay(user, body, where));
+        where -> view(user, body, where));
   }
 
   /** Calls a meeting and lists a case's decision on its agenda, atomically. */
@@ -75,7 +76,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
               new MeetingFollowUp(handler)
                   .afterBooking(handler.handle(called.meeting(), called.journal(), item)));
         },
-        where -> replay(user, calls.body(), where));
+        where -> view(user, calls.body(), where));
   }
 
   /** Executes a command on a meeting. */
@@ -92,7 +93,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         Optional.of(body + "/" + meeting),
         context -> {
           MeetingCommandHandler handler = entries(context, body);
-          PartnershipData.Journal journal = handler.journal();
+          PartnershipData.StoredJournal journal = handler.journal();
           if (context.isStale(command, journal.head())) {
             throw new RollbackException(
                 toOutcome(
@@ -105,7 +106,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
               new MeetingFollowUp(handler)
                   .after(command, handler.handle(meeting, journal, command)));
         },
-        where -> replay(user, body, where));
+        where -> view(user, body, where));
   }
 
   private static MeetingCommandHandler entries(CommandContext context, String body) {
@@ -117,12 +118,8 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
     MeetingView view =
         new MeetingViewBuilder(context.request())
             .of(body, grown.meeting(), grown.journal())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
+            .orElseThrow(() -> RollbackException.notFound("meeting"));
     return new CommandRunner.Written<>(view, grown.meeting());
-  }
-
-  private Outcome<MeetingView> replay(TenantUser user, String body, String meeting) {
-    return toOutcome(view(user, body, meeting), Outcome.Done::new);
   }
 
   private static Outcome<MeetingView> toOutcome(
@@ -179,7 +176,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         .read(
             user,
             request -> {
-              PartnershipData.Journal journal =
+              PartnershipData.StoredJournal journal =
                   request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
               return new MeetingViewBuilder(request)
                   .of(body, meeting, journal)
@@ -204,7 +201,8 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         && !MeetingRecorders.includes(request.person(), body, authority)) {
       return List.of();
     }
-    PartnershipData.Journal journal = data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal =
+        data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     BodyFile bodyFile = data.bodyFile(body, journal, Optional.empty(), request.now());
     return new AttendanceFigures(bodyFile, request.now())
         .since(LondonTime.dayOf(request.now()).minusYears(1)).stream()
@@ -212,7 +210,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
                 member ->
                     new MemberAttendanceRow(
                         member.person().value(),
-                        data.names().getOrDefault(member.person().value(), member.person().value()),
+                        PersonNames.nameOf(data.names(), member.person()),
                         member.seats(),
                         member.meetings(),
                         member.came(),
@@ -230,7 +228,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         user,
         ReadKind.MEETING,
         request -> {
-          PartnershipData.Journal journal =
+          PartnershipData.StoredJournal journal =
               request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
           Optional<MeetingView> view = new MeetingViewBuilder(request).of(body, meeting, journal);
           view.stream()

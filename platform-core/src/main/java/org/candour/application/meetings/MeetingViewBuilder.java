@@ -38,6 +38,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -63,7 +64,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   /** Returns the meeting with only the items visible to the caller. */
-  Optional<MeetingView> of(String body, String meeting, PartnershipData.Journal journal) {
+  Optional<MeetingView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
     BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
     Optional<MeetingStatus> whole = Engine.assess(bodyFile, meeting, request.now());
     boolean files = whole.filter(meetingStatus -> seesFiles(meetingStatus, bodyFile)).isPresent();
@@ -155,7 +156,7 @@ record MeetingViewBuilder(RequestContext request) {
       Framework framework,
       MeetingStatus status,
       BodyFile bodyFile,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       boolean files,
       List<Invitee> expected) {
     Body body = framework.body(status.body()).orElseThrow();
@@ -344,7 +345,7 @@ record MeetingViewBuilder(RequestContext request) {
     status.present().stream().map(a -> a.person()).forEach(people::add);
     for (PersonId person : people) {
       List<String> seats = seats(seating, person, status, bodyFile);
-      String name = names.getOrDefault(person.value(), person.value());
+      String name = PersonNames.nameOf(names, person);
       candidates.add(
           new MeetingView.Candidate(
               person.value(),

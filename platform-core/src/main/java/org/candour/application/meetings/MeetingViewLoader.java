@@ -20,7 +20,7 @@ public record MeetingViewLoader(RequestContext request) {
 
   /** Returns the meeting as the caller may see it, or empty if it does not exist. */
   public Optional<MeetingView> of(String body, String meeting) {
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     return new MeetingViewBuilder(request).of(body, meeting, journal);
   }
@@ -32,7 +32,7 @@ public record MeetingViewLoader(RequestContext request) {
   public Optional<MeetingStatus> statusAt(MeetingView view, Instant at) {
     String body = view.status().body();
     String meeting = view.status().meeting();
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
     Set<String> visible =

@@ -67,11 +67,12 @@ public record RecurringDutyCalculator(
         .map(f -> of(f, by, body, journal(body)));
   }
 
-  private PartnershipData.Journal journal(String body) {
+  private PartnershipData.StoredJournal journal(String body) {
     return data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
   }
 
-  BodyView of(Framework framework, PersonId by, String body, PartnershipData.Journal journal) {
+  BodyView of(
+      Framework framework, PersonId by, String body, PartnershipData.StoredJournal journal) {
     DutyHistory history = history(framework, body, journal.entries());
     List<RecurringDuty> duties = duties(framework, body).toList();
     Authority authority = Authority.at(now, data.history(), data.appointments());
@@ -236,11 +237,12 @@ public record RecurringDutyCalculator(
   }
 
   /** Rebuilds a body's deadline rows from its current journal. */
-  void rebuildDeadlines(String body, PartnershipData.Journal journal) {
+  void rebuildDeadlines(String body, PartnershipData.StoredJournal journal) {
     framework().ifPresent(f -> rebuildDeadlines(f, body, journal));
   }
 
-  private void rebuildDeadlines(Framework framework, String body, PartnershipData.Journal journal) {
+  private void rebuildDeadlines(
+      Framework framework, String body, PartnershipData.StoredJournal journal) {
     if (!hasRecurringWork(framework, body)) {
       return;
     }

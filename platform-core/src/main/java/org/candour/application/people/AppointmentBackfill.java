@@ -42,7 +42,7 @@ record AppointmentBackfill(PartnershipJournal work) {
   /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */
   boolean run() {
     List<AppointmentRow> rows = work.tx().appointments().all(work.partnership());
-    PartnershipData.Journal journal = work.journal();
+    PartnershipData.StoredJournal journal = work.journal();
     Optional<Framework> framework = work.data().history().on(LondonTime.dayOf(work.now()));
     if (!journal.entries().isEmpty() || rows.isEmpty() || framework.isEmpty()) {
       return false;

@@ -148,7 +148,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
 
   private Roster append(PeopleCommand command) {
     PartnershipJournal journal = journal();
-    PartnershipData.Journal after =
+    PartnershipData.StoredJournal after =
         journal.append(
             journal.journal(),
             context.proposal(journal.toEvents(command)),

@@ -72,7 +72,7 @@ public class InitialAppointmentService {
           (data, tx, now) -> {
             boolean appointed = appoint(new PartnershipJournal(partnership, tx, data, now), people);
             if (appointed && !together.test(tx)) {
-              throw new RollbackException(new Outcome.NotFound<>("appointment"));
+              throw RollbackException.notFound("appointment");
             }
             return appointed;
           });
@@ -103,7 +103,7 @@ public class InitialAppointmentService {
   }
 
   private static boolean appoint(PartnershipJournal work, List<First> people) {
-    PartnershipData.Journal journal = work.journal();
+    PartnershipData.StoredJournal journal = work.journal();
     Roster roster = Engine.roster(journal.entries(), Instant.MAX);
     Authority authority = Authority.at(work.now(), work.data().history(), roster.appointments());
     Framework framework =

@@ -214,12 +214,10 @@ public record InvitationAcceptance(CommandRunner runner) {
   private static Found use(
       Secret secret, PartnershipJournal journal, TenantUser user, AccountProfile profile) {
     Found link =
-        found(secret, journal, user, profile)
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("link")));
+        found(secret, journal, user, profile).orElseThrow(() -> RollbackException.notFound("link"));
     if (link.status() == LinkStatus.REPLACED || link.status() == LinkStatus.DECLINED) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(Reason.integrity("link", "This link has been replaced by a newer one."))));
+      throw RollbackException.refused(
+          Reason.integrity("link", "This link has been replaced by a newer one."));
     }
     if (link.status() == LinkStatus.WAITING) {
       return link;
@@ -229,7 +227,7 @@ public record InvitationAcceptance(CommandRunner runner) {
       append(journal, journal.acceptance(link.invited(), account), account);
       return link;
     }
-    PartnershipData.Journal after =
+    PartnershipData.StoredJournal after =
         append(journal, profile.request(link.invited(), account), account);
     Roster roster = Engine.roster(after.entries(), Instant.MAX);
     new AccountRequestNotifier(
@@ -238,9 +236,9 @@ public record InvitationAcceptance(CommandRunner runner) {
     return forAccount(link, roster, user.person(), profile);
   }
 
-  private static PartnershipData.Journal append(
+  private static PartnershipData.StoredJournal append(
       PartnershipJournal partnershipJournal, JournalEvent event, PersonId person) {
-    PartnershipData.Journal journal = partnershipJournal.journal();
+    PartnershipData.StoredJournal journal = partnershipJournal.journal();
     return partnershipJournal.append(
         journal,
         new Proposal(

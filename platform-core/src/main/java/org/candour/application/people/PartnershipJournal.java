@@ -69,7 +69,7 @@ public record PartnershipJournal(
         request.partnership(), request.tx(), request.data(), request.now());
   }
 
-  public PartnershipData.Journal journal() {
+  public PartnershipData.StoredJournal journal() {
     return data.journal(
         JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership));
   }
@@ -84,8 +84,11 @@ public record PartnershipJournal(
   }
 
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
-  public PartnershipData.Journal append(
-      PartnershipData.Journal journal, Proposal proposal, boolean founding, Framework framework) {
+  public PartnershipData.StoredJournal append(
+      PartnershipData.StoredJournal journal,
+      Proposal proposal,
+      boolean founding,
+      Framework framework) {
     Proposal next = proposal.notBefore(journal.entries());
     PeopleFile people =
         data.peopleFile(JournalSubject.ofPartnership(partnership.value()), journal, founding);
@@ -99,27 +102,27 @@ public record PartnershipJournal(
             .append(Ids.ofPartnership(partnership), entries, journal.head(), framework);
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    return projected(journal, new PartnershipData.Journal(all, head));
+    return projected(journal, new PartnershipData.StoredJournal(all, head));
   }
 
   /**
    * Erases the values if the engine accepts the proposal, and updates the projections from what
    * remains.
    */
-  public PartnershipData.Journal erase(
-      PartnershipData.Journal journal, Proposal proposal, Framework framework) {
+  public PartnershipData.StoredJournal erase(
+      PartnershipData.StoredJournal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
     data.eraseValues(Ids.ofPartnership(partnership), journal.entries(), proposal.events(), now);
     return projected(journal, journal());
   }
 
   /** Updates the projections after an automatic erasure. */
-  public void reprojectAfterErasure(PartnershipData.Journal before) {
+  public void reprojectAfterErasure(PartnershipData.StoredJournal before) {
     projected(before, journal());
   }
 
-  private PartnershipData.Journal projected(
-      PartnershipData.Journal before, PartnershipData.Journal after) {
+  private PartnershipData.StoredJournal projected(
+      PartnershipData.StoredJournal before, PartnershipData.StoredJournal after) {
     project(
         Engine.roster(before.entries(), Instant.MAX), Engine.roster(after.entries(), Instant.MAX));
     return after;

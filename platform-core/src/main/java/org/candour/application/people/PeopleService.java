@@ -27,6 +27,7 @@ import org.candour.application.messaging.mail.MailService;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
@@ -93,12 +94,13 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         context -> {
           PartnershipJournal partnershipJournal = PartnershipJournal.of(context.request());
           PeopleViewBuilder views = new PeopleViewBuilder(context.request());
-          PartnershipData.Journal journal = partnershipJournal.journal();
+          PartnershipData.StoredJournal journal = partnershipJournal.journal();
           LocalDate today = LondonTime.dayOf(context.now());
           if (context.isStale(command, journal.head())) {
             throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
           }
-          PartnershipData.Journal after = apply(partnershipJournal, context, journal, command);
+          PartnershipData.StoredJournal after =
+              apply(partnershipJournal, context, journal, command);
           context.data().invalidateNames();
           PeopleView view = views.of(after, today);
           if (command instanceof InvitationCommand.ConfirmAccount confirm) {
@@ -110,16 +112,13 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
           return new CommandRunner.Written<>(
               deliverInvitation(context, view, command).map(view::withLink).orElse(view), "people");
         },
-        where ->
-            view(user, Optional.empty())
-                .<Outcome<PeopleView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+        where -> view(user, Optional.empty()));
   }
 
-  private static PartnershipData.Journal apply(
+  private static PartnershipData.StoredJournal apply(
       PartnershipJournal partnershipJournal,
       CommandContext context,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       PeopleCommand command) {
     if (command instanceof ErasureCommand.Erase erase) {
       ValuesErased event = PersonalValueEraser.toEvent(erase, journal.entries());
@@ -170,7 +169,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     }
     InvitedPerson invitee = latestInvitee(view.roster());
     return deliver(
-        context, invitee, view.names().getOrDefault(invitee.person().value(), ""), handsOver);
+        context, invitee, PersonNames.nameOf(view.names(), invitee.person(), ""), handsOver);
   }
 
   static InvitedPerson latestInvitee(Roster roster) {
@@ -182,7 +181,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   static Optional<IssuedInvitationLink> deliver(
       CommandContext context, InvitedPerson invitee, String name, boolean handsOver) {
     if (SandboxId.isSandbox(context.partnership())) {
-      throw new RollbackException(new Outcome.Refused<>(List.of(SANDBOX_INVITATION_REFUSED)));
+      throw RollbackException.refused(SANDBOX_INVITATION_REFUSED);
     }
     InvitationLinkIssuer links = new InvitationLinkIssuer(MailEnqueuer.of(context.request()));
     if (handsOver) {

@@ -21,7 +21,7 @@ import org.candour.engine.people.Roster;
 public record PeopleViewBuilder(RequestContext request) {
 
   /** Builds the view from a journal, with the seats on the given day. */
-  PeopleView of(PartnershipData.Journal journal, LocalDate day) {
+  PeopleView of(PartnershipData.StoredJournal journal, LocalDate day) {
     Framework framework = request.data().history().on(day).orElse(request.caller().framework());
     Roster roster = Engine.roster(journal.entries(), Instant.MAX);
     Instant moment = latest(journal);
@@ -67,7 +67,7 @@ public record PeopleViewBuilder(RequestContext request) {
   }
 
   /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
-  private Instant latest(PartnershipData.Journal journal) {
+  private Instant latest(PartnershipData.StoredJournal journal) {
     return journal.entries().stream()
         .reduce((first, second) -> second)
         .map(e -> e.metadata().recorded())

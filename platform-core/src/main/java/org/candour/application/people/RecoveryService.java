@@ -26,6 +26,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -63,7 +64,7 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
                       person ->
                           new Member(
                               person,
-                              journal.data().names().getOrDefault(person.value(), ""),
+                              PersonNames.nameOf(journal.data().names(), person, ""),
                               roster.address(person)))
                   .sorted(Comparator.comparing(Member::name))
                   .toList();
@@ -129,7 +130,7 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
         .or(() -> all.stream().reduce((earlier, later) -> later))
         .orElseThrow(
             () ->
-                refusal(
+                RollbackException.refused(
                     Reason.integrity(
                             "partnership", "This partnership has never had a business unit.")
                         .withRemedy(
@@ -151,7 +152,8 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
 
   private static Roster append(PartnershipJournal journal, PeopleCommand command) {
     if (journal.data().closed()) {
-      throw refusal(Reason.authority("This partnership is closed.").withRemedy("Reopen it first."));
+      throw RollbackException.refused(
+          Reason.authority("This partnership is closed.").withRemedy("Reopen it first."));
     }
     Instant now = journal.now();
     Proposal proposal =
@@ -162,7 +164,7 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
             Recovery.ACTOR,
             EntryBasis.ACT,
             Optional.empty());
-    PartnershipData.Journal after =
+    PartnershipData.StoredJournal after =
         journal.append(
             journal.journal(),
             proposal,
@@ -170,16 +172,14 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
             authority(journal)
                 .framework()
                 .orElseThrow(
-                    () -> refusal(Reason.integrity("partnership", "No policy is in force yet."))));
+                    () ->
+                        RollbackException.refused(
+                            Reason.integrity("partnership", "No policy is in force yet."))));
     return Engine.roster(after.entries(), Instant.MAX);
   }
 
   private static Authority authority(PartnershipJournal journal) {
     return Authority.at(journal.now(), journal.data().history(), journal.data().appointments());
-  }
-
-  private static RollbackException refusal(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 
   private <T> Outcome<T> run(PartnershipId partnership, Function<PartnershipJournal, T> work) {

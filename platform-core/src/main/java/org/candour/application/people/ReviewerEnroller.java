@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.InvitationCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.crypto.IssuedInvitationLink;
@@ -58,13 +57,9 @@ public record ReviewerEnroller(CommandContext context) {
       return new Enrolled(known.get(), Optional.empty());
     }
     if (address.isEmpty()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.input(
-                          "candidate", "We need this candidate’s email address to invite them.")
-                      .withRemedy(
-                          "Withdraw the candidate and record them again with their address."))));
+      throw RollbackException.refused(
+          Reason.input("candidate", "We need this candidate’s email address to invite them.")
+              .withRemedy("Withdraw the candidate and record them again with their address."));
     }
     InvitedPerson invitee =
         PeopleService.latestInvitee(

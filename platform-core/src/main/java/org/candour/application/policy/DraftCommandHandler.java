@@ -33,7 +33,7 @@ record DraftCommandHandler(DraftQueries queries) {
 
   DraftView execute(PolicyDraftCommand command) {
     if (!queries.request().caller().inBusinessUnit()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Tell the business unit what you would change."));
     }
@@ -79,7 +79,7 @@ record DraftCommandHandler(DraftQueries queries) {
             .published(version)
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity("version", "There is no version " + version + ".")
                             .withRemedy("Select a published version.")));
     int base = queries.madeFrom(version).orElseGet(() -> Math.max(version, queries.inForce()));
@@ -96,7 +96,7 @@ record DraftCommandHandler(DraftQueries queries) {
             .findFirst()
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity("template", "That template could not be found.")
                             .withRemedy("Select a template from the list.")));
     return begin(
@@ -111,13 +111,14 @@ record DraftCommandHandler(DraftQueries queries) {
         Reason.integrity(
                 "bundled", "Update " + bundledVersion + " is not available for your policy.")
             .withRemedy("Check which update is available, if any.");
-    OutdatedPolicy outdated = OutdatedPolicy.of(queries).orElseThrow(() -> refused(notOffered));
+    OutdatedPolicy outdated =
+        OutdatedPolicy.of(queries).orElseThrow(() -> RollbackException.refused(notOffered));
     BundledUpdate update =
         queries
             .texts()
             .bundledUpdate(queries.partnership(), outdated.bundledVersion(), outdated.policy());
     if (update.version() != bundledVersion) {
-      throw refused(notOffered);
+      throw RollbackException.refused(notOffered);
     }
     String title = "Update " + bundledVersion + " applied to version " + outdated.version();
     DraftRow draft = begin(outdated.policy(), outdated.version(), title).draft();
@@ -153,7 +154,7 @@ record DraftCommandHandler(DraftQueries queries) {
         .open()
         .ifPresent(
             open -> {
-              throw refused(
+              throw RollbackException.refused(
                   Reason.integrity("draft", "There is already a draft in progress.")
                       .withRemedy("Continue with that draft, or set it aside first."));
             });
@@ -168,7 +169,7 @@ record DraftCommandHandler(DraftQueries queries) {
             .text(draft.id(), reviseDraft.seen())
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity("seen", "That revision of the draft could not be found.")
                             .withRemedy("Open the draft again and make your change there.")));
     PolicyText newest = queries.newest(draft);
@@ -184,7 +185,7 @@ record DraftCommandHandler(DraftQueries queries) {
     Optional<PolicyText> after = queries.text(draft.id(), undoRevision.revision());
     Optional<PolicyText> before = queries.text(draft.id(), undoRevision.revision() - 1);
     if (after.isEmpty() || before.isEmpty()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("revision", "That change could not be found.")
               .withRemedy("Select a change from this draft’s history."));
     }
@@ -222,10 +223,10 @@ record DraftCommandHandler(DraftQueries queries) {
             .flatMap(id -> queries.find(id).stream())
             .toList();
     if (drafts.isEmpty()) {
-      throw new RollbackException(new Outcome.NotFound<>("draft"));
+      throw RollbackException.notFound("draft");
     }
     if (drafts.stream().anyMatch(draftRow -> draftRow.state() != State.ASIDE)) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("draft", "You can only delete a draft that has been set aside.")
               .withRemedy(
                   "Set it aside first. Drafts that were sent for approval cannot be deleted."));
@@ -233,7 +234,7 @@ record DraftCommandHandler(DraftQueries queries) {
     for (DraftRow draftRow : drafts) {
       int seen = throwAwayDrafts.drafts().getOrDefault(draftRow.id(), 0);
       if (seen != 0 && seen != draftRow.revision()) {
-        throw refused(
+        throw RollbackException.refused(
             Reason.integrity("draft", "A draft has been edited since you opened this page.")
                 .withRemedy("Check the drafts again before you delete them."));
       }
@@ -246,7 +247,7 @@ record DraftCommandHandler(DraftQueries queries) {
   private DraftView resume(PolicyDraftCommand.TakeUpDraft takeUpDraft) {
     DraftRow draft = requireDraft(takeUpDraft.draft());
     if (draft.state() != State.ASIDE) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("draft", "This draft has not been set aside.")
               .withRemedy("Open the current draft."));
     }
@@ -339,16 +340,14 @@ record DraftCommandHandler(DraftQueries queries) {
   }
 
   private DraftRow requireDraft(String id) {
-    return queries
-        .find(id)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
+    return queries.find(id).orElseThrow(() -> RollbackException.notFound("draft"));
   }
 
   /** Returns the draft with the given id, which must be open. */
   private DraftRow requireOpenDraft(String id) {
     DraftRow draft = requireDraft(id);
     if (draft.state() != State.OPEN) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("draft", "This is not the current draft.")
               .withRemedy(
                   draft.state() == State.ASIDE
@@ -360,7 +359,7 @@ record DraftCommandHandler(DraftQueries queries) {
 
   private static void checkSize(PolicyText text) {
     if (text.text().length() > MAX_LENGTH || text.examples().length() > MAX_LENGTH) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.input("text", "The policy must be 1 million characters or fewer.")
               .withRemedy("Check that it is the right file."));
     }
@@ -368,9 +367,5 @@ record DraftCommandHandler(DraftQueries queries) {
 
   private Instant now() {
     return queries.request().now();
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

@@ -128,9 +128,6 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
                   .execute(command);
           return new CommandRunner.Written<>(after, after.draft().id());
         },
-        where ->
-            draft(user, where)
-                .<Outcome<DraftView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("draft")));
+        where -> draft(user, where));
   }
 }

@@ -9,6 +9,7 @@ import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 
 /**
  * The current state of a draft.
@@ -58,7 +59,7 @@ public record DraftView(
 
   /** Returns the name of a revision's author. */
   public String name(RevisionRow revision) {
-    return names.getOrDefault(revision.by().value(), revision.by().value());
+    return PersonNames.nameOf(names, revision.by());
   }
 
   /** Returns whether the person is one of the authors. */

@@ -11,6 +11,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
 /** Determines who may approve policy changes. */
@@ -63,7 +64,7 @@ public record PolicyApprovers(RequestContext request) {
   /** Returns the names of the eligible approvers. */
   List<String> eligibleNames(Set<PersonId> writers) {
     return eligible(writers).stream()
-        .map(person -> request.data().names().getOrDefault(person.value(), person.value()))
+        .map(person -> PersonNames.nameOf(request.data().names(), person))
         .sorted()
         .toList();
   }

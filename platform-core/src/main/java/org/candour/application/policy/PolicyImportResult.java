@@ -6,6 +6,7 @@ import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.request.PolicyTextService.MergeConflict;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -82,9 +83,7 @@ public record PolicyImportResult(
       sentences.add("Your text and a later version both change the same section.");
     } else if (unlisted > 0) {
       sentences.add(
-          "Your text would also undo "
-              + unlisted
-              + (unlisted == 1 ? " more change." : " more changes."));
+          "Your text would also undo " + Plural.count(unlisted, "more change.", "more changes."));
     }
     return sentences.stream()
         .map(

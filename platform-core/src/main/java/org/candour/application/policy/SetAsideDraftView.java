@@ -10,6 +10,7 @@ import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;
+import org.candour.domain.tenancy.PersonNames;
 
 /**
  * A draft that was set aside, with the details needed to decide whether to keep it.
@@ -46,7 +47,7 @@ public record SetAsideDraftView(
     RevisionRow last = saves.get(saves.size() - 1);
     return new SetAsideDraftView(
         draft,
-        queries.request().data().names().getOrDefault(last.by().value(), last.by().value()),
+        PersonNames.nameOf(queries.request().data().names(), last.by()),
         last.at(),
         saves.stream().flatMap(revisionRow -> revisionRow.changes().stream()).toList(),
         left(queries, draft, saves, versions));

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -155,14 +154,14 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
         queries
             .find(sendDraft.draft())
             .filter(draftRow -> draftRow.state() == State.OPEN)
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
+            .orElseThrow(() -> RollbackException.notFound("draft"));
     if (draft.revision() != sendDraft.seen()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("seen", "The draft has changed since you opened this page.")
               .withRemedy("Review the changes, then send it again."));
     }
     if (queries.changesNothing(draft)) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity(
                   "draft", "This draft is the same as version " + queries.base(draft) + ".")
               .withRemedy("Make a change first, or set the draft aside if you do not need it."));
@@ -173,7 +172,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
   /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
   private int propose(PolicyVersionCommand.ProposeText proposeText) {
     if (!queries.request().caller().inBusinessUnit()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Ask the business unit to do it."));
     }
@@ -184,13 +183,13 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
       // report a date clash first, or the other version's changes would be reported as reverted
       List<Reason> taken =
           EffectiveDateCheck.of(queries.request().data().history(), proposeText.from());
-      throw new RollbackException(new Outcome.Refused<>(taken.isEmpty() ? older.reasons() : taken));
+      throw RollbackException.refused(taken.isEmpty() ? older.reasons() : taken);
     }
     DraftRow draft =
         new DraftCommandHandler(queries)
             .createFromExternalText(files.before(proposeText.from()), older.policy());
     if (queries.changesNothing(draft)) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("text", "This text is the same as version " + draft.basedOn() + ".")
               .withRemedy("Make a change first."));
     }
@@ -224,7 +223,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
         .validate(draft, from)
         .ifPresent(
             reason -> {
-              throw refused(reason);
+              throw RollbackException.refused(reason);
             });
     int version = queries.request().data().history().newest() + 1;
     PolicyText written = queries.newest(draft);
@@ -269,7 +268,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
             .map(base -> queries.texts().unexplainedDepartures(base.text(), written.text()))
             .orElse(List.of());
     if (!missing.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(missing));
+      throw RollbackException.refused(missing);
     }
   }
 
@@ -277,7 +276,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
   private void requireValid(String text) {
     List<Reason> defects = queries.texts().errors(queries.partnership(), text);
     if (!defects.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(defects));
+      throw RollbackException.refused(defects);
     }
   }
 
@@ -318,9 +317,5 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
         .update(
             queries.partnership(),
             draft.withState(queries.open().isPresent() ? State.ASIDE : State.OPEN));
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

@@ -239,7 +239,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
             Optional.empty(),
             context -> {
               if (!against.isEmpty()) {
-                throw new RollbackException(new Outcome.Refused<>(against));
+                throw RollbackException.refused(against);
               }
               DraftQueries draftQueries = DraftQueries.of(context.request(), queries.cache());
               if (checked.isPresent()
@@ -248,12 +248,12 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
                       .merge(otherProposeText)
                       .policy()
                       .equals(checked.get())) {
-                throw new RollbackException(new Outcome.Refused<>(List.of(OVERTAKEN)));
+                throw RollbackException.refused(OVERTAKEN);
               }
               int version = new VersionCommandHandler(draftQueries, context).execute(command);
               return new CommandRunner.Written<>(version, Integer.toString(version));
             },
-            where -> new Outcome.Done<>(Integer.valueOf(where)));
+            where -> Optional.of(Integer.valueOf(where)));
     return reload(user, outcome);
   }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.proof.ByteString;
 
@@ -112,6 +113,6 @@ public record VersionView(
 
   /** Returns a person's display name. */
   public String name(PersonId person) {
-    return names.getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(names, person);
   }
 }

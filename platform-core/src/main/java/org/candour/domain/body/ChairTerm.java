@@ -3,6 +3,7 @@ package org.candour.domain.body;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.Optional;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -84,6 +85,6 @@ public record ChairTerm(Period length, Optional<LocalDate> since, Ends ends) {
   }
 
   private static String plural(long count, String unit) {
-    return count + " " + unit + (count == 1 ? "" : "s");
+    return Plural.count(count, unit);
   }
 }

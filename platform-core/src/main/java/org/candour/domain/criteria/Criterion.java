@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.time.PartialDate;
 
@@ -421,7 +422,7 @@ public sealed interface Criterion {
     /** Formats a period, such as "24 months". */
     public static String formatPeriod(int count, ChronoUnit unit) {
       String singular = unit.toString().toLowerCase(Locale.UK).replaceFirst("s$", "");
-      return count + " " + singular + (count == 1 ? "" : "s");
+      return Plural.count(count, singular);
     }
   }
 

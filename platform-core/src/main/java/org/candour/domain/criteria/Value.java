@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.PartialDate;
@@ -188,7 +189,7 @@ public sealed interface Value {
 
     @Override
     public String displayText() {
-      return rows.size() == 1 ? "1 entry" : rows.size() + " entries";
+      return Plural.count(rows.size(), "entry", "entries");
     }
   }
 

@@ -28,11 +28,6 @@ public sealed interface AccessEvent extends JournalEvent {
     public ConflictDeclared {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ConflictDeclared(person, other);
-    }
   }
 
   /** A declared conflict of interest has ended. */
@@ -40,11 +35,6 @@ public sealed interface AccessEvent extends JournalEvent {
   record ConflictEnded(PersonId person, Map<String, Value> answers) implements AccessEvent {
     public ConflictEnded {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ConflictEnded(person, other);
     }
   }
 
@@ -65,11 +55,6 @@ public sealed interface AccessEvent extends JournalEvent {
     public AccessAsked {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AccessAsked(person, other);
-    }
   }
 
   /**
@@ -81,11 +66,6 @@ public sealed interface AccessEvent extends JournalEvent {
     public AccessGiven {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AccessGiven(person, until, other);
-    }
   }
 
   /** An access request was refused. */
@@ -93,11 +73,6 @@ public sealed interface AccessEvent extends JournalEvent {
   record AccessRefused(PersonId person, Map<String, Value> answers) implements AccessEvent {
     public AccessRefused {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AccessRefused(person, other);
     }
   }
 
@@ -140,11 +115,6 @@ public sealed interface AccessEvent extends JournalEvent {
     public boolean isSame(AnswerAgreed other) {
       return withAnswers(other.answers()).equals(other);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AnswerAgreed(person, act, until, other);
-    }
   }
 
   /** Access was revoked before its last day. */
@@ -152,11 +122,6 @@ public sealed interface AccessEvent extends JournalEvent {
   record AccessEnded(PersonId person, Map<String, Value> answers) implements AccessEvent {
     public AccessEnded {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AccessEnded(person, other);
     }
   }
 }

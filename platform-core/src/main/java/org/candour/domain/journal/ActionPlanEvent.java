@@ -29,11 +29,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     public Recommended {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new Recommended(recommendation, review, step, other);
-    }
   }
 
   /**
@@ -68,11 +63,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     public ActionAgreed {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ActionAgreed(action, review, step, recommendation, agency, person, by, other);
-    }
   }
 
   /** Progress on an action was reported. The answer describes what was done and its impact. */
@@ -94,11 +84,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     public ActionReported {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ActionReported(action, progress, other);
-    }
   }
 
   /** An action's agency, assignee or deadline was changed to these values. */
@@ -113,11 +98,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     public ActionChanged {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ActionChanged(action, agency, person, by, other);
-    }
   }
 
   /** The report on an action was accepted, or the action was reopened. */
@@ -126,11 +106,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       implements ActionPlanEvent, ActionEvent {
     public ActionAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ActionAnswered(action, accepted, other);
     }
   }
 
@@ -178,11 +153,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     public RecommendationAnswered {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new RecommendationAnswered(recommendation, response, supersededBy, other);
-    }
   }
 
   /** An action's measure of success was added or replaced. */
@@ -191,11 +161,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       implements ActionPlanEvent, ActionEvent {
     public MeasureSet {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MeasureSet(action, other);
     }
   }
 
@@ -208,11 +173,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
 
     public ImpactCheckBooked {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ImpactCheckBooked(action, on, other);
     }
   }
 
@@ -247,11 +207,6 @@ public sealed interface ActionPlanEvent extends JournalEvent {
 
     public ImpactChecked {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ImpactChecked(action, result, next, other);
     }
   }
 }

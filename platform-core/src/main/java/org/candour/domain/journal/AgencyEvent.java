@@ -40,10 +40,5 @@ public sealed interface AgencyEvent extends JournalEvent {
       agencies = Set.copyOf(agencies);
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AgenciesAsked(review, step, agencies, by, again, other);
-    }
   }
 }

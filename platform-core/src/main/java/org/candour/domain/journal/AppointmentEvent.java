@@ -30,11 +30,6 @@ public sealed interface AppointmentEvent extends JournalEvent {
     public Appointed {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new Appointed(appointment, person, agency, holding, from, until, other);
-    }
   }
 
   /**
@@ -69,11 +64,6 @@ public sealed interface AppointmentEvent extends JournalEvent {
 
     public AppointmentEnded {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AppointmentEnded(appointment, until, atOnce, because, other);
     }
   }
 }

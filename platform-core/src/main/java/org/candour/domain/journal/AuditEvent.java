@@ -14,11 +14,6 @@ public sealed interface AuditEvent extends JournalEvent {
     public AuditQuestionsSet {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AuditQuestionsSet(review, other);
-    }
   }
 
   /** A person whose files are audited was added, or their details were replaced. */
@@ -27,11 +22,6 @@ public sealed interface AuditEvent extends JournalEvent {
       implements AuditEvent {
     public AuditSubjectRecorded {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AuditSubjectRecorded(review, subject, other);
     }
   }
 
@@ -46,11 +36,6 @@ public sealed interface AuditEvent extends JournalEvent {
     public AuditFormSent {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AuditFormSent(review, agency, subject, other);
-    }
   }
 
   /** An organisation's grades were moderated. Its own grades stay as they are. */
@@ -59,11 +44,6 @@ public sealed interface AuditEvent extends JournalEvent {
       implements AuditEvent {
     public AuditModerated {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AuditModerated(review, agency, other);
     }
   }
 
@@ -75,11 +55,6 @@ public sealed interface AuditEvent extends JournalEvent {
     public AuditConcernRaised {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AuditConcernRaised(review, agency, subject, other);
-    }
   }
 
   /** Who was told of the concern with this sequence number, or what was done, was recorded. */
@@ -88,11 +63,6 @@ public sealed interface AuditEvent extends JournalEvent {
       implements AuditEvent {
     public AuditConcernUpdated {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AuditConcernUpdated(review, concern, other);
     }
   }
 }

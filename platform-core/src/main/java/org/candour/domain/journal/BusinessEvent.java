@@ -84,11 +84,6 @@ public sealed interface BusinessEvent extends JournalEvent {
     public ItemRaised {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ItemRaised(meeting, item, business, inPublic, caseId, standing, body, other);
-    }
   }
 
   /** An item's details were replaced, for this meeting and any that it is deferred to. */
@@ -103,11 +98,6 @@ public sealed interface BusinessEvent extends JournalEvent {
 
     public ItemChanged {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ItemChanged(meeting, item, business, inPublic, other);
     }
   }
 
@@ -127,11 +117,6 @@ public sealed interface BusinessEvent extends JournalEvent {
 
     public ItemClosed {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ItemClosed(meeting, item, outcome, to, other);
     }
   }
 
@@ -153,11 +138,6 @@ public sealed interface BusinessEvent extends JournalEvent {
     public MotionPut {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MotionPut(meeting, item, business, sitting, carried, other);
-    }
   }
 
   /** A paper was attached to an item. */
@@ -172,11 +152,6 @@ public sealed interface BusinessEvent extends JournalEvent {
     @Override
     public Optional<AttachedFile> attachedFile() {
       return Optional.of(file);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new PaperAttached(meeting, item, file, other);
     }
   }
 
@@ -197,11 +172,6 @@ public sealed interface BusinessEvent extends JournalEvent {
     public StreamLinked {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new StreamLinked(meeting, other);
-    }
   }
 
   /** A member of the public sent a question. The entry's time is when it was received. */
@@ -210,11 +180,6 @@ public sealed interface BusinessEvent extends JournalEvent {
 
     public QuestionReceived {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new QuestionReceived(meeting, other);
     }
   }
 
@@ -225,11 +190,6 @@ public sealed interface BusinessEvent extends JournalEvent {
 
     public QuestionAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new QuestionAnswered(meeting, place, other);
     }
   }
 
@@ -248,11 +208,6 @@ public sealed interface BusinessEvent extends JournalEvent {
       implements BusinessEvent {
     public MeetingSubmitted {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MeetingSubmitted(meeting, checker, matches, other);
     }
   }
 }

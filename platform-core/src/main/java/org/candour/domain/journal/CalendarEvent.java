@@ -28,11 +28,6 @@ public sealed interface CalendarEvent extends JournalEvent {
     public DaysOpened {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DaysOpened(place, clears, other);
-    }
   }
 
   /**
@@ -45,11 +40,6 @@ public sealed interface CalendarEvent extends JournalEvent {
       implements CalendarEvent {
     public DaysAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DaysAnswered(place, agreed, other);
     }
   }
 }

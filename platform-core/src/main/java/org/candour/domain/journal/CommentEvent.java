@@ -36,11 +36,6 @@ public sealed interface CommentEvent extends JournalEvent {
       bodies = Collections.unmodifiableSet(new TreeSet<>(bodies));
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DraftCirculated(review, document, version, bodies, closes, other);
-    }
   }
 
   /**
@@ -67,11 +62,6 @@ public sealed interface CommentEvent extends JournalEvent {
     public DraftCommented {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DraftCommented(review, document, version, agency, nothing, other);
-    }
   }
 
   /**
@@ -88,11 +78,6 @@ public sealed interface CommentEvent extends JournalEvent {
 
     public CommentAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new CommentAnswered(review, document, comment, accepted, other);
     }
   }
 }

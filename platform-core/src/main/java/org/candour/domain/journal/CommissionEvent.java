@@ -63,11 +63,6 @@ public sealed interface CommissionEvent extends JournalEvent {
     public CandidateRecorded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new CandidateRecorded(review, step, answer, pence, other);
-    }
   }
 
   /**
@@ -89,11 +84,6 @@ public sealed interface CommissionEvent extends JournalEvent {
     public ReviewerAppointed {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReviewerAppointed(review, step, role, appointment, candidate, other);
-    }
   }
 
   /** A reviewer's appointment was ended, and with it their access. */
@@ -102,11 +92,6 @@ public sealed interface CommissionEvent extends JournalEvent {
       implements CommissionEvent {
     public ReviewerRemoved {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReviewerRemoved(review, appointment, other);
     }
   }
 
@@ -126,11 +111,6 @@ public sealed interface CommissionEvent extends JournalEvent {
     public CostRecorded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new CostRecorded(review, costKind, pence, commitment, other);
-    }
   }
 
   /** The reviewer was asked in writing for information or a draft. */
@@ -140,11 +120,6 @@ public sealed interface CommissionEvent extends JournalEvent {
     public ReviewerAsked {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReviewerAsked(review, by, other);
-    }
   }
 
   /** The reviewer replied to the request with this sequence number. */
@@ -153,11 +128,6 @@ public sealed interface CommissionEvent extends JournalEvent {
       implements CommissionEvent {
     public ReviewerReplied {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReviewerReplied(review, request, other);
     }
   }
 }

@@ -37,11 +37,6 @@ public sealed interface ContactEvent extends JournalEvent {
     public Optional<String> about() {
       return Optional.of(member);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ContactDetailsRecorded(member, other);
-    }
   }
 
   /** A step that is repeated for each person was recorded for one of them. */
@@ -56,11 +51,6 @@ public sealed interface ContactEvent extends JournalEvent {
     public Optional<String> about() {
       return Optional.of(member);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ContactMade(review, step, member, other);
-    }
   }
 
   /** A call, visit or letter that belongs to no step was noted. */
@@ -73,11 +63,6 @@ public sealed interface ContactEvent extends JournalEvent {
     @Override
     public Optional<String> about() {
       return Optional.of(member);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ContactNoted(member, other);
     }
   }
 
@@ -93,11 +78,6 @@ public sealed interface ContactEvent extends JournalEvent {
     public Optional<String> about() {
       return Optional.of(member);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new PromiseMade(promise, member, by, other);
-    }
   }
 
   /** A promise was kept, or the family was told why it could not be. */
@@ -111,11 +91,6 @@ public sealed interface ContactEvent extends JournalEvent {
     @Override
     public Optional<String> about() {
       return Optional.of(member);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new PromiseClosed(promise, member, other);
     }
   }
 }

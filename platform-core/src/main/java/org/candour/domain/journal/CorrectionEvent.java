@@ -24,11 +24,6 @@ public sealed interface CorrectionEvent extends JournalEvent {
     public Corrected {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new Corrected(place, field, other);
-    }
   }
 
   /**
@@ -53,11 +48,6 @@ public sealed interface CorrectionEvent extends JournalEvent {
 
     public RecordAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new RecordAnswered(place, answer, other);
     }
   }
 }

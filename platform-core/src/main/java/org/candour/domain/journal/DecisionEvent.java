@@ -29,11 +29,6 @@ public sealed interface DecisionEvent extends StepEvent {
     }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DecisionMade(review, step, option, other, sitting, adopts);
-    }
-
-    @Override
     public Optional<Sitting> basedOnSitting() {
       return sitting;
     }
@@ -66,11 +61,6 @@ public sealed interface DecisionEvent extends StepEvent {
     public Optional<Sitting> basedOnSitting() {
       return sitting;
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new EndorsementGiven(review, step, outcome, other, sitting);
-    }
   }
 
   /** The decision makers disagree, so the question enters the escalation path. */
@@ -80,11 +70,6 @@ public sealed interface DecisionEvent extends StepEvent {
       implements DecisionEvent {
     public DisagreementRaised {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DisagreementRaised(review, step, other, sitting);
     }
 
     @Override
@@ -105,11 +90,6 @@ public sealed interface DecisionEvent extends StepEvent {
       implements DecisionEvent {
     public DisagreementEscalated {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DisagreementEscalated(review, step, rung, other, sitting);
     }
 
     @Override
@@ -137,11 +117,6 @@ public sealed interface DecisionEvent extends StepEvent {
       implements DecisionEvent {
     public DisagreementSettled {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DisagreementSettled(review, step, option, other, sitting, adopts);
     }
 
     @Override
@@ -229,11 +204,6 @@ public sealed interface DecisionEvent extends StepEvent {
                 new DisagreementSettled(
                     review, step, to, answers, Optional.empty(), Optional.empty()));
       };
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new Agreed(review, step, act, to, until, other);
     }
   }
 }

@@ -26,10 +26,5 @@ public sealed interface DisclosureEvent extends JournalEvent {
       positions = List.copyOf(positions);
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MatchesConfirmed(entries, positions, other);
-    }
   }
 }

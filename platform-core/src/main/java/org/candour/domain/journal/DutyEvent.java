@@ -20,10 +20,5 @@ public sealed interface DutyEvent extends JournalEvent {
     public DutyDone {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DutyDone(duty, other);
-    }
   }
 }

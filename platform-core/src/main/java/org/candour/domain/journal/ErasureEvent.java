@@ -32,10 +32,5 @@ public sealed interface ErasureEvent extends JournalEvent {
       erased = List.copyOf(erased);
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ValuesErased(erased, other);
-    }
   }
 }

@@ -18,11 +18,6 @@ public sealed interface FamilyEvent extends JournalEvent {
     public RelativeAdded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new RelativeAdded(member, other);
-    }
   }
 
   /**
@@ -34,11 +29,6 @@ public sealed interface FamilyEvent extends JournalEvent {
   record FamilyMemberChanged(String member, Map<String, Value> answers) implements FamilyEvent {
     public FamilyMemberChanged {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new FamilyMemberChanged(member, other);
     }
   }
 

@@ -51,11 +51,6 @@ public sealed interface FileEvent extends JournalEvent {
     public FileAttached withheld() {
       return new FileAttached(review, step, agency, AttachedFile.withheld(), Map.of());
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new FileAttached(review, step, agency, file, other, document);
-    }
   }
 
   /**

@@ -36,10 +36,5 @@ public sealed interface HistoryEvent extends JournalEvent {
       reviews = List.copyOf(reviews);
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new HistoryRemoved(reviews, item, other);
-    }
   }
 }

@@ -46,11 +46,6 @@ public sealed interface InvitationEvent extends JournalEvent {
     public AccountConfirmationRequested {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AccountConfirmationRequested(invited, person, verified, other);
-    }
   }
 
   /**

@@ -58,7 +58,7 @@ public sealed interface JournalEvent
 
   /** Returns a copy with these answers. Used to extract and restore personal values. */
   default JournalEvent withAnswers(Map<String, Value> answers) {
-    return this;
+    return EventCopier.withAnswers(this, answers);
   }
 
   /**

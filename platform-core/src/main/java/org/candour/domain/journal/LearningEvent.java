@@ -50,11 +50,6 @@ public sealed interface LearningEvent extends JournalEvent {
     public FindingRecorded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new FindingRecorded(review, finding, other);
-    }
   }
 
   /**
@@ -109,11 +104,6 @@ public sealed interface LearningEvent extends JournalEvent {
       answers = Map.copyOf(answers);
       agencies = List.copyOf(agencies);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new LearningMeetingArranged(review, meeting, startsAt, agencies, other);
-    }
   }
 
   @Stored("learning-meeting-cancelled")
@@ -126,11 +116,6 @@ public sealed interface LearningEvent extends JournalEvent {
       implements LearningEvent {
     public AttendeeNamed {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new AttendeeNamed(review, meeting, agency, role, other);
     }
   }
 
@@ -155,11 +140,6 @@ public sealed interface LearningEvent extends JournalEvent {
     public LearningShared {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new LearningShared(review, item, agency, on, other);
-    }
   }
 
   /** The findings that a course teaches were chosen, by id. The latest entry applies. */
@@ -175,11 +155,6 @@ public sealed interface LearningEvent extends JournalEvent {
   record ParticipantAdded(String review, Map<String, Value> answers) implements LearningEvent {
     public ParticipantAdded {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ParticipantAdded(review, other);
     }
   }
 

@@ -25,11 +25,6 @@ public sealed interface MeetingEvent extends JournalEvent {
     public MeetingCalledOff {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MeetingCalledOff(meeting, other);
-    }
   }
 
   /**
@@ -49,11 +44,6 @@ public sealed interface MeetingEvent extends JournalEvent {
 
     public MeetingLinked {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MeetingLinked(meeting, other);
     }
   }
 
@@ -77,11 +67,6 @@ public sealed interface MeetingEvent extends JournalEvent {
     @Override
     public Optional<AttachedFile> attachedFile() {
       return Optional.of(file);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MeetingFileAttached(meeting, file, other);
     }
   }
 }

@@ -17,11 +17,6 @@ public sealed interface MinutesEvent extends JournalEvent {
     public MinutesSent {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MinutesSent(meeting, chair, other);
-    }
   }
 
   /**
@@ -39,11 +34,6 @@ public sealed interface MinutesEvent extends JournalEvent {
 
     public MinutesAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new MinutesAnswered(meeting, place, hash, confirmed, other);
     }
   }
 }

@@ -17,10 +17,5 @@ public sealed interface NoteEvent extends JournalEvent {
     public CaseNoteAdded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new CaseNoteAdded(other);
-    }
   }
 }

@@ -62,10 +62,5 @@ public sealed interface OrganisationEvent extends JournalEvent {
     public OrganisationRecorded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new OrganisationRecorded(organisation, agency, name, location, archived, other);
-    }
   }
 }

@@ -23,11 +23,6 @@ public sealed interface PersonEvent extends JournalEvent {
     public PersonNamed {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new PersonNamed(person, other);
-    }
   }
 
   /**
@@ -50,11 +45,6 @@ public sealed interface PersonEvent extends JournalEvent {
 
     public HowToReach {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new HowToReach(person, other);
     }
   }
 }

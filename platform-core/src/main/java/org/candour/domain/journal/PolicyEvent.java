@@ -38,11 +38,6 @@ public sealed interface PolicyEvent extends JournalEvent {
     public PolicyReturned {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new PolicyReturned(version, text, other);
-    }
   }
 
   /** A published version was withdrawn before its effective date. The reason is an answer. */
@@ -51,11 +46,6 @@ public sealed interface PolicyEvent extends JournalEvent {
       implements PolicyEvent {
     public PolicyWithdrawn {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new PolicyWithdrawn(version, text, other);
     }
   }
 

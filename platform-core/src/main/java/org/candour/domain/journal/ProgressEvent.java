@@ -81,11 +81,6 @@ public sealed interface ProgressEvent extends StepEvent {
         Map<String, Value> answers) {
       this(review, step, agency, answer, answers, Optional.empty());
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new StepDone(review, step, agency, answer, other, writtenBy, notice);
-    }
   }
 
   /** A meeting was scheduled to make a decision. The date may be in the future. */
@@ -102,11 +97,6 @@ public sealed interface ProgressEvent extends StepEvent {
     public SittingPlanned {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new SittingPlanned(review, step, body, meeting, item, on, other);
-    }
   }
 
   /** A date was planned for a step, possibly in the future. The latest plan applies. */
@@ -120,11 +110,6 @@ public sealed interface ProgressEvent extends StepEvent {
       implements ProgressEvent {
     public Extended {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new Extended(review, step, rule, until, other);
     }
   }
 

@@ -46,11 +46,6 @@ public sealed interface PublicationEvent extends JournalEvent {
       themes = List.copyOf(Objects.requireNonNullElse(themes, List.of()));
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReleasePrepared(review, step, answer, files, themes, other);
-    }
   }
 
   /**
@@ -72,11 +67,6 @@ public sealed interface PublicationEvent extends JournalEvent {
     public ReleaseSubmitted {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReleaseSubmitted(review, step, draft, checker, matches, unchecked, other);
-    }
   }
 
   /** The second person confirmed that a draft can be published. */
@@ -89,11 +79,6 @@ public sealed interface PublicationEvent extends JournalEvent {
       implements PublicationEvent {
     public ReleaseReturned {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReleaseReturned(review, step, draft, other);
     }
   }
 
@@ -120,11 +105,6 @@ public sealed interface PublicationEvent extends JournalEvent {
     public boolean reachesPublic() {
       return hosted || answers.containsKey(ADDRESS);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReleasePublished(review, step, draft, release, hosted, other);
-    }
   }
 
   /** The release was taken down. An urgent withdrawal ignores how long it should have stayed. */
@@ -133,11 +113,6 @@ public sealed interface PublicationEvent extends JournalEvent {
       implements PublicationEvent {
     public ReleaseWithdrawn {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReleaseWithdrawn(review, step, urgent, other);
     }
   }
 

@@ -22,11 +22,6 @@ public sealed interface ReportEvent extends JournalEvent {
     public ReportSectionSaved {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReportSectionSaved(review, section, other);
-    }
   }
 
   /** The report, as the earlier entries define it, was sent to the chair for sign-off. */
@@ -59,11 +54,6 @@ public sealed interface ReportEvent extends JournalEvent {
     public ReportFiguresFrozen {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReportFiguresFrozen(review, other);
-    }
   }
 
   /** The chair asked for changes to a submitted version. */
@@ -76,11 +66,6 @@ public sealed interface ReportEvent extends JournalEvent {
 
     public ReportReturned {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReportReturned(review, submission, other);
     }
   }
 }

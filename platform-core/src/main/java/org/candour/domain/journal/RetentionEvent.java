@@ -24,11 +24,6 @@ public sealed interface RetentionEvent extends JournalEvent {
     public HoldPlaced {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new HoldPlaced(meeting, person, other);
-    }
   }
 
   /** The hold on the record was lifted. */
@@ -37,11 +32,6 @@ public sealed interface RetentionEvent extends JournalEvent {
       implements RetentionEvent {
     public HoldLifted {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new HoldLifted(meeting, person, other);
     }
   }
 

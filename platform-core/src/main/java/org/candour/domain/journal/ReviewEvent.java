@@ -17,11 +17,6 @@ public sealed interface ReviewEvent extends JournalEvent {
     public FactsRecorded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new FactsRecorded(other);
-    }
   }
 
   /**
@@ -34,11 +29,6 @@ public sealed interface ReviewEvent extends JournalEvent {
     public ReviewOpened {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReviewOpened(review, type, agency, other);
-    }
   }
 
   /**
@@ -50,11 +40,6 @@ public sealed interface ReviewEvent extends JournalEvent {
   record CaseSetAside(Optional<String> instead, Map<String, Value> answers) implements ReviewEvent {
     public CaseSetAside {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new CaseSetAside(instead, other);
     }
   }
 }

@@ -94,11 +94,6 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
     public OwnDecisionRecorded {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new OwnDecisionRecorded(audit, other);
-    }
   }
 
   /** A worksheet was saved, complete or not. */
@@ -107,11 +102,6 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
 
     public WorksheetSaved {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new WorksheetSaved(audit, other);
     }
   }
 
@@ -122,11 +112,6 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
     public WorksheetFiled {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new WorksheetFiled(audit, other);
-    }
   }
 
   /** The draft report was saved. */
@@ -135,11 +120,6 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
 
     public ScrutinyReportDrafted {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ScrutinyReportDrafted(other);
     }
   }
 
@@ -150,11 +130,6 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
 
     public ScrutinyReportSubmitted {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ScrutinyReportSubmitted(from, to, other);
     }
   }
 
@@ -170,11 +145,6 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
 
     public DiaryEntryAdded {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new DiaryEntryAdded(activity, on, body, meeting, other);
     }
   }
 

@@ -22,11 +22,6 @@ public sealed interface ScrutinyEvent extends JournalEvent {
     public ScrutinyNoted {
       answers = Map.copyOf(answers);
     }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ScrutinyNoted(note, other);
-    }
   }
 
   /**
@@ -38,11 +33,6 @@ public sealed interface ScrutinyEvent extends JournalEvent {
   record ChallengeAnswered(long place, Map<String, Value> answers) implements ScrutinyEvent {
     public ChallengeAnswered {
       answers = Map.copyOf(answers);
-    }
-
-    @Override
-    public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ChallengeAnswered(place, other);
     }
   }
 }

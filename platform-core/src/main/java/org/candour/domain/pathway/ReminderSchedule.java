@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -58,8 +59,7 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
 
     private RuleDescription describe() {
       String when =
-          days
-              + (days == 1 ? " working day " : " working days ")
+          Plural.count(days, "working day ", "working days ")
               + (overdue ? "after the due date" : "before the due date");
       if (tells.isEmpty()) {
         return RuleDescription.of(when);
@@ -70,7 +70,7 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
               + "; then "
               + who
               + (ofThatAgency ? ", if they belong to the agency responsible," : "")
-              + (tells.size() == 1 ? " is also notified" : " are also notified"));
+              + Plural.choose(tells.size(), " is also notified", " are also notified"));
     }
   }
 

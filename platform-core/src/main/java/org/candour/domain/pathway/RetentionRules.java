@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 
 /**
@@ -38,7 +39,9 @@ public record RetentionRules(
     /** Formats the period, such as "25 years". */
     public String displayText() {
       int count = months % MONTHS_PER_YEAR == 0 ? months / MONTHS_PER_YEAR : months;
-      return count + (months % MONTHS_PER_YEAR == 0 ? " year" : " month") + (count == 1 ? "" : "s");
+      return count
+          + (months % MONTHS_PER_YEAR == 0 ? " year" : " month")
+          + Plural.choose(count, "", "s");
     }
 
     /** Returns the last day of retention. */

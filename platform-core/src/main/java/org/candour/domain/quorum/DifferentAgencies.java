@@ -3,6 +3,7 @@ package org.candour.domain.quorum;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.rule.Plural;
 
 /**
  * A quorum of members from a minimum number of different agencies. Each agency counts once.
@@ -32,8 +33,7 @@ public record DifferentAgencies(int count, Optional<QuorumParty> among, RemoteAt
     int here = agencies.size();
     String message =
         "Representatives of "
-            + here
-            + (here == 1 ? " agency" : " different agencies")
+            + Plural.count(here, "agency", "different agencies")
             + kind()
             + " are present; "
             + count

@@ -1,6 +1,7 @@
 package org.candour.domain.quorum;
 
 import java.util.List;
+import org.candour.domain.rule.Plural;
 
 /** Builds quorum requirements for a number of members. */
 final class MemberCountRequirements {
@@ -21,10 +22,10 @@ final class MemberCountRequirements {
                 + members(needed)
                 + " needed"
                 + qualifier
-                + (count == 1 ? " is present." : " are present.")
+                + Plural.choose(count, " is present.", " are present.")
             : members(count)
                 + qualifier
-                + (count == 1 ? " is present; " : " are present; ")
+                + Plural.choose(count, " is present; ", " are present; ")
                 + needed
                 + " needed.";
     List<String> names = Headcount.names(here.stream());
@@ -33,10 +34,10 @@ final class MemberCountRequirements {
   }
 
   static String members(int count) {
-    return count + (count == 1 ? " member" : " members");
+    return Plural.count(count, "member");
   }
 
   private static String more(int count) {
-    return count + (count == 1 ? " more member" : " more members");
+    return Plural.count(count, "more member");
   }
 }

@@ -2,6 +2,7 @@ package org.candour.domain.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -84,6 +85,6 @@ public record QuorumVerdict(
             + asked
             + " required"
             + noun
-            + (here == 1 ? "is present" : "are present");
+            + Plural.choose(here, "is present", "are present");
   }
 }

@@ -3,6 +3,7 @@ package org.candour.domain.quorum;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -41,7 +42,7 @@ public record ShareOfFilled(Threshold bar, SeatClass of, RemoteAttendanceRule re
   }
 
   private String more(int count) {
-    return count + (count == 1 ? " more person in " : " more people in ") + of.displayText();
+    return Plural.count(count, "more person in ", "more people in ") + of.displayText();
   }
 
   private QuorumRequirement notKnown(List<CountedPerson> here) {

@@ -1,6 +1,7 @@
 package org.candour.domain.time;
 
 import java.util.Locale;
+import org.candour.domain.rule.Plural;
 
 /** Validates and formats the number in a time limit. */
 final class LimitAmounts {
@@ -18,7 +19,7 @@ final class LimitAmounts {
 
   static String format(int count, String unit) {
     String number = count < GROUPED ? Integer.toString(count) : grouped(count);
-    return number + " " + unit + (count == 1 ? "" : "s");
+    return number + " " + unit + Plural.choose(count, "", "s");
   }
 
   private static String grouped(int count) {

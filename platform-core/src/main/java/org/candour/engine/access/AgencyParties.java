@@ -85,7 +85,7 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
    * behalf of others and is left out.
    */
   Stream<Party> referrers() {
-    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
+    return caseFile.journal().asOf(whole.knownAt()).known().stream()
         .filter(known -> known.isActive() && known.event() instanceof ReviewOpened)
         .filter(known -> whole.matter().isEmpty())
         .filter(

@@ -1,6 +1,5 @@
 package org.candour.engine.access;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -223,7 +222,7 @@ final class AnswerRedactor {
   private Set<Long> withdrawnReturns() {
     return seesAll
         ? Set.of()
-        : KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
+        : caseFile.journal().known().stream()
             .filter(known -> known.withdrawn() && isOfReturn(known.event()))
             .map(KnownEntry::sequence)
             .collect(Collectors.toSet());

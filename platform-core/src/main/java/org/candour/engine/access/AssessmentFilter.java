@@ -29,7 +29,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /**
  * Narrows what is derived from a journal (facts, steps, deadlines, offers and actions) to one
@@ -77,7 +77,7 @@ record AssessmentFilter(
         reader.audits() ? assessment.toLookAt() : List.of(),
         assessment.plan().isEmpty()
             ? assessment.plan()
-            : ActionPlan.of(KnownEntry.upTo(assessment.knownAt(), visible)));
+            : ActionPlan.of(Journal.of(visible).asOf(assessment.knownAt()).known()));
   }
 
   private boolean isVisible(long sequence) {

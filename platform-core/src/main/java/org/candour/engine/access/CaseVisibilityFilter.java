@@ -27,7 +27,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.Authority;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /**
  * Decides what one person may see of a case that they have access to. Pages, the REST API, search,
@@ -169,7 +169,9 @@ public record CaseVisibilityFilter(
     BlindSteps blind = new BlindSteps(reader(), now);
     List<JournalEntry> journal = blind.without(blind.hidden(), caseFile.journal());
     ActionPlan plan =
-        now.plan().isEmpty() ? now.plan() : ActionPlan.of(KnownEntry.upTo(now.knownAt(), journal));
+        now.plan().isEmpty()
+            ? now.plan()
+            : ActionPlan.of(Journal.of(journal).asOf(now.knownAt()).known());
     ActionOwners owners =
         ActionOwners.of(
             caseFile, Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments()));

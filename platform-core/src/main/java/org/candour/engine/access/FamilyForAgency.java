@@ -112,7 +112,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   /** An erased warning still counts, so that erasing it reveals nothing. */
   private Set<String> warned() {
     Map<String, Map<String, Value>> details = new HashMap<>();
-    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, caseFile.journal())) {
+    for (KnownEntry known : caseFile.journal().known()) {
       memberOf(known.event())
           .filter(member -> known.isActive())
           .ifPresent(

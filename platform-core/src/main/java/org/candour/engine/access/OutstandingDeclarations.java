@@ -1,6 +1,5 @@
 package org.candour.engine.access;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.candour.domain.framework.Framework;
@@ -12,7 +11,6 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Authority;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the declarations that a person must still make, under the framework in force, before seeing
@@ -50,8 +48,9 @@ public final class OutstandingDeclarations {
    * declare that there is none.
    */
   private static boolean dealtWith(PersonId person, CaseFile caseFile) {
-    return KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
-        .filter(KnownEntry::isActive)
+    return caseFile
+        .journal()
+        .active()
         .anyMatch(
             k ->
                 k.event() instanceof ConflictEnded conflictEnded

@@ -15,6 +15,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -24,8 +25,9 @@ import org.candour.engine.validation.KnownEntry;
 public record PaperCompiler(
     Paper paper, ReviewStatus review, List<JournalEntry> journal, Instant at) {
   static Stream<KnownEntry> entries(ReviewStatus review, List<JournalEntry> journal, Instant at) {
-    return KnownEntry.upTo(at, journal).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(journal)
+        .asOf(at)
+        .active()
         .filter(known -> PaperSource.reviewOf(known.event()).equals(Optional.of(review.review())));
   }
 

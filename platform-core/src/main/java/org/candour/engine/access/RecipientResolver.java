@@ -23,7 +23,6 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.AgencyStandIns;
 import org.candour.engine.validation.Authority;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Resolves a recipient named in the policy to the people to notify about a review. An agency
@@ -170,7 +169,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
    */
   private Stream<PersonId> referrers() {
     Authority authority = authority();
-    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
+    return caseFile.journal().asOf(whole.knownAt()).known().stream()
         .filter(known -> known.isActive() && known.event() instanceof ReviewOpened)
         .filter(known -> ((ReviewOpened) known.event()).review().equals(review.review()))
         .flatMap(

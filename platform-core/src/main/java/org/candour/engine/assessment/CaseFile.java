@@ -8,6 +8,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.validation.Journal;
 
 /**
  * The engine's input for one case, as immutable values.
@@ -18,12 +19,17 @@ import org.candour.domain.time.WorkingCalendar;
  */
 public record CaseFile(
     JournalSubject subject,
-    List<JournalEntry> journal,
+    Journal journal,
     FrameworkHistory frameworks,
     WorkingCalendar calendar,
     Appointments appointments) {
-  public CaseFile {
-    journal = List.copyOf(journal);
+  public CaseFile(
+      JournalSubject subject,
+      List<JournalEntry> journal,
+      FrameworkHistory frameworks,
+      WorkingCalendar calendar,
+      Appointments appointments) {
+    this(subject, Journal.of(journal), frameworks, calendar, appointments);
   }
 
   /**

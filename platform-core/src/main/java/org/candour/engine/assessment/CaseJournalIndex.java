@@ -35,7 +35,7 @@ public final class CaseJournalIndex {
   private @Nullable ActionPlan plan;
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
-    all = KnownEntry.upTo(knownAt, caseFile.journal());
+    all = caseFile.journal().asOf(knownAt).known();
     all.stream().filter(KnownEntry::isActive).forEach(known -> read(known, caseFile.frameworks()));
     asFacts = new Facts(facts);
   }

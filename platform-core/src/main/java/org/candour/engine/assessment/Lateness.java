@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.BackwardLimit;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
@@ -126,6 +127,6 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
   }
 
   private static String displayText(long count, String unit) {
-    return count == 0 ? "less than 1 " + unit : count + " " + unit + (count == 1 ? "" : "s");
+    return count == 0 ? "less than 1 " + unit : Plural.count(count, unit);
   }
 }

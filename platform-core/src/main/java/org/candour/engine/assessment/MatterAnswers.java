@@ -17,6 +17,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -26,7 +27,7 @@ import org.candour.engine.validation.KnownEntry;
 public record MatterAnswers(List<KnownEntry> entries) {
   public MatterAnswers(List<JournalEntry> journal, Instant knownAt) {
     this(
-        KnownEntry.upTo(knownAt, journal).stream()
+        Journal.of(journal).asOf(knownAt).known().stream()
             .filter(known -> known.isActive() && isForm(known.event()))
             .sorted(Comparator.comparing(known -> known.happened().day()))
             .toList());

@@ -1,6 +1,5 @@
 package org.candour.engine.audit;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +20,7 @@ import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** The state of an audit, as far as the given entries show it. */
@@ -73,7 +73,7 @@ public final class Audit {
                         .flatMap(framework -> framework.pathway(type.id()))
                         .flatMap(ReviewType::audit)
                         .orElse(rules),
-                    KnownEntry.upTo(Instant.MAX, journal)));
+                    Journal.of(journal).known()));
   }
 
   /** Whether a person leads audits of this type: the business unit and those who may open one. */

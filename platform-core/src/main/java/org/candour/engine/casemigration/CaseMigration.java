@@ -15,7 +15,6 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * A proposed migration of a case to another framework version. Past entries are not validated
@@ -94,8 +93,10 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   /** Returns the version used for the case's own duties, even if it has none. */
   private int caseVersion() {
     Optional<Integer> version =
-        KnownEntry.upTo(now.knownAt(), caseFile.journal()).stream()
-            .filter(KnownEntry::isActive)
+        caseFile
+            .journal()
+            .asOf(now.knownAt())
+            .active()
             .flatMap(known -> version(known.entry()).stream())
             .reduce((first, later) -> later);
     return version.orElse(0);

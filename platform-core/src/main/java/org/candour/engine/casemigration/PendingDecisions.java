@@ -75,7 +75,7 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
 
   /** Finds decisions recorded by a member that the chair or business unit has yet to confirm. */
   private Stream<Reason> awaitingConfirmation(ReviewStatus review) {
-    List<KnownEntry> known = KnownEntry.upTo(now.knownAt(), caseFile.journal());
+    List<KnownEntry> known = caseFile.journal().asOf(now.knownAt()).known();
     SupersededEntryCheck since = new SupersededEntryCheck(known);
     return known.stream()
         .filter(

@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DecisionEvent.Agreed;
@@ -15,7 +14,6 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates one member's agreement to an act of their body. */
@@ -148,8 +146,9 @@ record AgreementValidator(
   /** Counts the extensions granted under the same rule. */
   static int extensionCount(Extended extended, CaseFile caseFile) {
     return (int)
-        KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
-            .filter(KnownEntry::isActive)
+        caseFile
+            .journal()
+            .active()
             .filter(
                 known ->
                     known.event() instanceof Extended otherExtended

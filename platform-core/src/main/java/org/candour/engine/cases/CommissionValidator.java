@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the candidates, appointment, costs and written requests of a review's reviewer. */
@@ -184,7 +182,7 @@ record CommissionValidator(
           .choiceOfCandidate()
           .filter(
               question ->
-                  KnownEntry.upTo(Instant.MAX, roles.caseFile().journal()).stream()
+                  roles.caseFile().journal().known().stream()
                       .filter(entry -> choosing.sequence().equals(Optional.of(entry.sequence())))
                       .flatMap(
                           entry ->

@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +28,6 @@ import org.candour.engine.family.Family;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ContactHandlers;
 import org.candour.engine.validation.Authority;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -61,7 +59,7 @@ record ContactValidator(
               .map(step -> refusal.withRule(step.rule()))
               .orElse(refusal));
     } else {
-      Contacts contacts = Contacts.of(KnownEntry.upTo(Instant.MAX, caseFile.journal()));
+      Contacts contacts = Contacts.of(caseFile.journal().known());
       new ContactValidator(context, caseFile, contacts, result).validate(event);
     }
   }

@@ -47,7 +47,7 @@ final class CorrectionValidator {
   static void validate(
       Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<KnownEntry> known =
-        KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+        caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
             .filter(k -> k.sequence() == corrected.place())
             .findFirst();
     if (known.isEmpty()) {

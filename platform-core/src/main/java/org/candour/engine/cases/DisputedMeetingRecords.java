@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment.Attention;
@@ -63,7 +64,7 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
     String message =
         who
             + " recorded as attending this meeting "
-            + (people == 1 ? "says" : "say")
+            + Plural.choose(people, "says", "say")
             + (answer == Answer.NOT_THERE
                 ? " that they did not attend."
                 : " that they voted differently.");

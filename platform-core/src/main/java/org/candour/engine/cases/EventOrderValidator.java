@@ -82,7 +82,7 @@ record EventOrderValidator(ReviewStatus review) {
     Optional<EventTime> when =
         Optional.ofNullable(corrected.answers().get(Corrected.HAPPENED)).flatMap(v -> v.moment());
     Optional<JournalEvent> event =
-        KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+        caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
             .filter(k -> k.sequence() == corrected.place() && k.isActive())
             .map(KnownEntry::event)
             .findFirst();

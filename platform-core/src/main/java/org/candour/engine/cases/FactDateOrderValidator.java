@@ -18,7 +18,6 @@ import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.FactsAnswered;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -97,7 +96,7 @@ public final class FactDateOrderValidator {
   private static boolean correctsCurrentValue(
       Corrected corrected, CaseContext context, CaseFile caseFile) {
     return context.framework().facts().containsKey(corrected.field())
-        && KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+        && caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
             .filter(known -> known.isActive() && !(known.event() instanceof Corrected))
             .filter(known -> known.event().answers().containsKey(corrected.field()))
             .reduce((earlier, later) -> later)

@@ -74,9 +74,7 @@ record JointAccessDecisionValidator(
   private Map<PersonId, AnswerAgreed> latestAgreements() {
     Map<PersonId, AnswerAgreed> last = new HashMap<>();
     List<KnownEntry> known =
-        KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
-            .filter(KnownEntry::isActive)
-            .toList();
+        caseFile.journal().asOf(context.assessment().knownAt()).active().toList();
     for (KnownEntry entry : known) {
       if (entry.event() instanceof AnswerAgreed answerAgreed
           && answerAgreed.person().equals(answer.person())) {

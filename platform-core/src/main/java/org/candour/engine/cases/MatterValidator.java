@@ -16,6 +16,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -78,7 +79,7 @@ final class MatterValidator {
         Reason.of(
                 matter.get().type().rule().at(Enforcement.REFUSE_UNLESS_REASON),
                 "This would close it while "
-                    + (open == 1 ? "1 action is" : open + " actions are")
+                    + Plural.count(open, "action is", "actions are")
                     + " still open.")
             .withRemedy("Complete the actions first, or give a reason for closing it now."));
   }

@@ -24,7 +24,7 @@ import org.candour.engine.validation.ValidationResult;
 record MeetingRecordResponseValidator(
     RecordAnswered it, CaseContext context, CaseFile caseFile, ValidationResult result) {
   void validate() {
-    List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
+    List<KnownEntry> known = caseFile.journal().asOf(context.assessment().knownAt()).known();
     Optional<KnownEntry> entry =
         known.stream().filter(k -> k.sequence() == it.place() && !k.withdrawn()).findFirst();
     Optional<Sitting> sitting = entry.flatMap(k -> k.event().basedOnSitting());

@@ -28,7 +28,6 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.decisions.QuorumRules;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -170,7 +169,7 @@ record MemberConsensusValidator(
   static Map<PersonId, Agreed> latestAgreements(
       Agreed asked, long since, CaseContext context, CaseFile caseFile) {
     Map<PersonId, Agreed> last = new HashMap<>();
-    KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+    caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
         .filter(known -> known.isActive() && known.sequence() > since)
         .forEach(
             known -> {

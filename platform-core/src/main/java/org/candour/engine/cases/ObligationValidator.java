@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +20,6 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReturnContent;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates recording a duty as done. Lateness is flagged, never refused. */
@@ -99,8 +97,7 @@ final class ObligationValidator {
       StepDone sent, Step.Obligation step, CaseContext context, ValidationResult result) {
     ReviewType type = context.assessment().review(sent.review()).orElseThrow().type();
     if (ReturnContent.isExpected(sent, step, type)
-        && !ReturnContent.isPresent(
-            sent, KnownEntry.upTo(Instant.MAX, context.caseFile().journal()))) {
+        && !ReturnContent.isPresent(sent, context.caseFile().journal().known())) {
       result.addStrictRequirement(
           Reason.input("answers", "Enter what your agency knows or attach a file.")
               .withRemedy("If you hold no information, send a nil return."),

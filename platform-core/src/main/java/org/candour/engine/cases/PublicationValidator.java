@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +34,6 @@ import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.RetentionStatus;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates preparing, confirming, publishing and withdrawing a release. */
@@ -269,9 +267,7 @@ record PublicationValidator(
    * A family must not learn of a report from the news, so going ahead without them takes a reason.
    */
   private void requireFamilyPrepared(Target target) {
-    if (Contacts.of(KnownEntry.upTo(Instant.MAX, caseFile.journal()))
-        .in(StepItems.ForEach.FAMILY_MEMBER)
-        .isEmpty()) {
+    if (Contacts.of(caseFile.journal().known()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
       return;
     }
     for (Step owed :

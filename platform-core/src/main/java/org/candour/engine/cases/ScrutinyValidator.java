@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +56,7 @@ public final class ScrutinyValidator {
                       + " scrutineer’s challenge.")
               .withRemedy("Ask the business unit to record the response."));
     }
-    List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
+    List<KnownEntry> known = caseFile.journal().asOf(context.assessment().knownAt()).known();
     Optional<KnownEntry> challenge =
         known.stream().filter(k -> k.sequence() == challengeAnswered.place()).findFirst();
     if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
@@ -83,7 +82,7 @@ public final class ScrutinyValidator {
 
   /** Open challenges must be answered before a decision is taken. */
   static void beforeDeciding(CaseContext context, CaseFile caseFile, ValidationResult result) {
-    int open = countUnanswered(KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()));
+    int open = countUnanswered(caseFile.journal().asOf(context.assessment().knownAt()).known());
     if (open > 0 && context.reported()) {
       result.note(
           Optional.empty(),
@@ -102,7 +101,7 @@ public final class ScrutinyValidator {
   /** A challenge must be answered before its text is erased. */
   static void validateErasure(
       ValuesErased valuesErased, CaseFile caseFile, ValidationResult result) {
-    List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, caseFile.journal());
+    List<KnownEntry> known = caseFile.journal().known();
     boolean open =
         known.stream()
             .filter(

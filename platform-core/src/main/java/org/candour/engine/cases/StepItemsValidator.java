@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.time.Instant;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepItems.ForEach;
@@ -11,7 +10,6 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.Gaps;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Checks the lists that a step depends on, when the step as a whole is recorded. */
@@ -42,8 +40,7 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
 
   /** A step can be closed without a record for each person only with a reason. */
   private void validatePeople(Step step, String option, ForEach list) {
-    boolean empty =
-        Contacts.of(KnownEntry.upTo(Instant.MAX, caseFile.journal())).in(list).isEmpty();
+    boolean empty = Contacts.of(caseFile.journal().known()).in(list).isEmpty();
     boolean explained =
         step instanceof Step.Obligation duty
             && duty.answers().stream().skip(1).anyMatch(answer -> answer.id().equals(option));

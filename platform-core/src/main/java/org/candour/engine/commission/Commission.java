@@ -1,6 +1,5 @@
 package org.candour.engine.commission;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** The candidates, reviewers, costs and written requests of one review, each oldest first. */
@@ -82,7 +82,7 @@ public record Commission(
                     entry.event() instanceof CommissionEvent
                         || entry.event() instanceof CorrectionEvent.Corrected)
             .toList();
-    return of(KnownEntry.upTo(Instant.MAX, relevant), review);
+    return of(Journal.of(relevant).known(), review);
   }
 
   /** Reads a review's commission from corrected entries. */

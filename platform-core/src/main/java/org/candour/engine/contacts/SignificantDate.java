@@ -1,6 +1,5 @@
 package org.candour.engine.contacts;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +11,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /**
  * One year's occurrence of a birthday or anniversary, which a publication should avoid.
@@ -57,7 +56,7 @@ public record SignificantDate(LocalDate day, String description) {
   private static List<SignificantDate> originals(
       Family family, Facts facts, List<JournalEntry> journal) {
     List<SignificantDate> dates = new ArrayList<>();
-    Contacts contacts = Contacts.of(KnownEntry.upTo(Instant.MAX, journal));
+    Contacts contacts = Contacts.of(Journal.of(journal).known());
     for (FamilyMember member : family.members()) {
       String name =
           member.isSubject()

@@ -1,6 +1,5 @@
 package org.candour.engine.documents;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +12,10 @@ import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.ValidationResult;
 import org.jspecify.annotations.Nullable;
 
@@ -86,14 +86,14 @@ public record DocumentValidator(
 
   private void requireCommentsAnswered(StepEvent event, Step step, PathwayQuestion question) {
     long open =
-        new Comments(event.review(), question.field().id(), KnownEntry.upTo(Instant.MAX, journal))
+        new Comments(event.review(), question.field().id(), Journal.of(journal).known())
             .unanswered();
     if (open > 0) {
       String message =
-          (open == 1 ? "1 comment" : open + " comments")
+          Plural.count(open, "comment")
               + " on “"
               + question.field().label()
-              + (open == 1 ? "” has" : "” have")
+              + Plural.choose(open, "” has", "” have")
               + Gaps.UNANSWERED;
       result.addNewRequirement(
           Reason.of(step.rule().at(Enforcement.REFUSE_UNLESS_REASON), message)

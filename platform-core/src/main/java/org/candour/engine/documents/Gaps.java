@@ -25,6 +25,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.decisions.SittingReadiness;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -92,7 +93,7 @@ public final class Gaps {
 
   /** Returns the open gaps, oldest first. */
   public static List<Gap> in(Assessment assessment, List<JournalEntry> journal) {
-    List<KnownEntry> entries = KnownEntry.upTo(assessment.knownAt(), journal);
+    List<KnownEntry> entries = Journal.of(journal).asOf(assessment.knownAt()).known();
     return entries.stream()
         .filter(KnownEntry::isActive)
         .flatMap(

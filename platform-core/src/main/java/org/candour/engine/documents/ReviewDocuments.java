@@ -1,6 +1,5 @@
 package org.candour.engine.documents;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +18,14 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Reads the versions of one review's documents, and which of them are signed off. */
 public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
 
   public static ReviewDocuments of(ReviewStatus review, List<JournalEntry> journal) {
-    return new ReviewDocuments(review, KnownEntry.upTo(Instant.MAX, journal));
+    return new ReviewDocuments(review, Journal.of(journal).known());
   }
 
   /** Returns every version of every document, oldest first, without those withdrawn. */

@@ -19,6 +19,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
@@ -143,7 +144,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
       return;
     }
     Optional<KnownEntry> before =
-        KnownEntry.upTo(java.time.Instant.MAX, journal).stream()
+        Journal.of(journal).asOf(java.time.Instant.MAX).known().stream()
             .filter(known -> known.sequence() == file.replaces().get())
             .filter(known -> known.isActive() && targetOf(known.event()).equals(targetOf(event)))
             .findFirst();

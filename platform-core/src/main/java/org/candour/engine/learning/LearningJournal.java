@@ -1,6 +1,5 @@
 package org.candour.engine.learning;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ import org.candour.domain.journal.LearningEvent.LearningMeetingHeld;
 import org.candour.domain.journal.LearningEvent.LearningShared;
 import org.candour.domain.journal.LearningEvent.RecommendationClassified;
 import org.candour.engine.publication.ReleaseStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Reads the findings, bulletins, learning events and courses in a case's journal. */
@@ -33,7 +33,7 @@ public final class LearningJournal {
   /** Reads a whole journal, or the part of it that one person may see. */
   public LearningJournal(List<JournalEntry> journal) {
     this.journal = journal;
-    this.all = KnownEntry.upTo(Instant.MAX, journal);
+    this.all = Journal.of(journal).known();
     this.entries = all.stream().filter(known -> known.event() instanceof LearningEvent).toList();
   }
 

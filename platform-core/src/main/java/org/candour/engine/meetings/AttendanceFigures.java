@@ -66,8 +66,9 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
   }
 
   private Stream<String> meetings() {
-    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(KnownEntry::isActive)
+    return bodyFile
+        .journal()
+        .active()
         .map(KnownEntry::event)
         .filter(MeetingCalled.class::isInstance)
         .map(called -> ((MeetingCalled) called).meeting());

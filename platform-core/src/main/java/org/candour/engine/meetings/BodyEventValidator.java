@@ -255,7 +255,7 @@ record BodyEventValidator(
 
   private void validateCorrection(Corrected corrected) {
     Optional<KnownEntry> known =
-        KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+        bodyFile.journal().known().stream()
             .filter(k -> k.sequence() == corrected.place())
             .findFirst();
     boolean may =

@@ -11,6 +11,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.validation.Journal;
 
 /**
  * The engine's input for one body and its meetings, as immutable values.
@@ -20,16 +21,26 @@ import org.candour.domain.time.WorkingCalendar;
  */
 public record BodyFile(
     String body,
-    List<JournalEntry> journal,
+    Journal journal,
     FrameworkHistory frameworks,
     WorkingCalendar calendar,
     Appointments appointments,
     Map<String, CaseSummary> cases) {
+  public BodyFile(
+      String body,
+      List<JournalEntry> journal,
+      FrameworkHistory frameworks,
+      WorkingCalendar calendar,
+      Appointments appointments,
+      Map<String, CaseSummary> cases) {
+    this(body, Journal.of(journal), frameworks, calendar, appointments, cases);
+  }
+
   /** The body id for duties that belong to no body. */
   public static final String NO_BODY = "";
 
   public BodyFile {
-    journal = List.copyOf(journal);
+
     cases = Map.copyOf(cases);
   }
 

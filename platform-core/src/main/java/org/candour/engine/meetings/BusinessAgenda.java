@@ -31,6 +31,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -53,7 +54,7 @@ public final class BusinessAgenda {
   private final List<BusinessItem> items = new ArrayList<>();
 
   public BusinessAgenda(String body, List<JournalEntry> journal, FrameworkHistory frameworks) {
-    known = KnownEntry.upTo(Instant.MAX, journal);
+    known = Journal.of(journal).known();
     cancelled = MeetingReader.cancelled(known);
     meetings =
         called()

@@ -26,7 +26,6 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.decisions.ChairRules;
 import org.candour.engine.decisions.QuorumRules;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Who takes part in an item of ordinary business at an instant, and whether they can decide it.
@@ -43,13 +42,7 @@ public record BusinessSitting(
     LocalDate day = meeting.startsAt().day();
     Framework framework = bodyFile.frameworks().on(day).orElseThrow();
     Constitution rules = rules(bodyFile, meeting).on(item.details().business());
-    Presence presence =
-        Presence.of(
-            meeting.meeting(),
-            KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-                .filter(KnownEntry::isActive)
-                .toList(),
-            at);
+    Presence presence = Presence.of(meeting.meeting(), bodyFile.journal().active().toList(), at);
     Set<PersonId> aside = new HashSet<>(item.interests());
     item.caseId().map(bodyFile.cases()::get).ifPresent(summary -> aside.addAll(summary.excluded()));
     MeetingSeats seats =

@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.candour.domain.body.AgendaItem;
@@ -263,7 +262,7 @@ record BusinessValidator(
   }
 
   private Optional<KnownEntry> target(Corrected corrected) {
-    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+    return bodyFile.journal().known().stream()
         .filter(entry -> entry.sequence() == corrected.place())
         .findFirst();
   }

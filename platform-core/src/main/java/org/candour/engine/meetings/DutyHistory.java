@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -89,7 +89,7 @@ public record DutyHistory(
    * @param today the day in question
    */
   public static DutyHistory in(String body, List<JournalEntry> journal, LocalDate today) {
-    List<KnownEntry> all = KnownEntry.upTo(Instant.MAX, journal);
+    List<KnownEntry> all = Journal.of(journal).known();
     Set<String> attended = attended(all);
     Set<String> calledOff = MeetingReader.cancelled(all);
     List<Held> held = new ArrayList<>();

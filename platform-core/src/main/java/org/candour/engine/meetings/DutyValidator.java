@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +116,7 @@ record DutyValidator(
   }
 
   private Stream<KnownEntry> effectiveEntries() {
-    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream().filter(KnownEntry::isActive);
+    return bodyFile.journal().active();
   }
 
   /** Flags the duty if, according to this journal, it was overdue on the day it was done. */
@@ -143,7 +142,7 @@ record DutyValidator(
   }
 
   private Optional<KnownEntry> known(Corrected corrected) {
-    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+    return bodyFile.journal().known().stream()
         .filter(known -> known.sequence() == corrected.place())
         .findFirst();
   }

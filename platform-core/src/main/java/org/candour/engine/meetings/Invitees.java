@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,8 +86,9 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   private Stream<MeetingAnswered> answered() {
-    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(KnownEntry::isActive)
+    return bodyFile
+        .journal()
+        .active()
         .map(KnownEntry::event)
         .filter(
             event ->
@@ -168,7 +168,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
    */
   private Map<PersonId, MeetingAnswered> latestReplies() {
     Map<PersonId, MeetingAnswered> replies = new HashMap<>();
-    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
+    for (KnownEntry known : bodyFile.journal().known()) {
       JournalEvent event = known.event();
       if (known.isActive()
           && event instanceof MeetingAnswered meetingAnswered

@@ -38,10 +38,7 @@ import org.candour.engine.validation.KnownEntry;
 public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   public Optional<MeetingStatus> read(String meeting) {
-    List<KnownEntry> known =
-        KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-            .filter(KnownEntry::isActive)
-            .toList();
+    List<KnownEntry> known = bodyFile.journal().active().toList();
     return known.stream()
         .map(KnownEntry::event)
         .filter(MeetingCalled.class::isInstance)

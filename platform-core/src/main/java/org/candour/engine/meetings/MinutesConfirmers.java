@@ -8,7 +8,6 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.validation.KnownEntry;
 
 /** Determines who confirms the minutes of a meeting. */
 public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
@@ -19,8 +18,9 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   private Stream<PersonId> turnsInChair() {
-    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(KnownEntry::isActive)
+    return bodyFile
+        .journal()
+        .active()
         .filter(
             k ->
                 k.event() instanceof ChairTaken chairTaken

@@ -1,6 +1,5 @@
 package org.candour.engine.participants;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +23,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -86,7 +86,7 @@ public record AccessRecord(
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>());
-    for (KnownEntry known : new ArrayList<>(KnownEntry.upTo(Instant.MAX, journal))) {
+    for (KnownEntry known : new ArrayList<>(Journal.of(journal).known())) {
       if (known.isActive()) {
         read.read(known);
       }

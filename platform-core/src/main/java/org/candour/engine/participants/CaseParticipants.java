@@ -210,8 +210,10 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     if (!CommentTask.isAnyCirculated(caseFile.journal())) {
       return Stream.empty();
     }
-    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
-        .filter(KnownEntry::isActive)
+    return caseFile
+        .journal()
+        .asOf(whole.knownAt())
+        .active()
         .flatMap(
             known ->
                 known.event() instanceof CommentEvent.DraftCirculated round
@@ -240,8 +242,10 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   }
 
   private List<JournalEvent> entries(ReviewStatus review) {
-    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
-        .filter(KnownEntry::isActive)
+    return caseFile
+        .journal()
+        .asOf(whole.knownAt())
+        .active()
         .map(KnownEntry::event)
         .filter(event -> ReviewJournalIndex.reviewOf(event).equals(Optional.of(review.review())))
         .toList();

@@ -9,6 +9,7 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.SupersededEntryCheck;
 
@@ -22,7 +23,7 @@ import org.candour.engine.validation.SupersededEntryCheck;
 public record UnconfirmedAttendance(PersonId person, long sequence, Instant at, boolean waits) {
   /** Returns all unconfirmed attendances in a case, except those of each entry's author. */
   public static List<UnconfirmedAttendance> in(List<JournalEntry> journal) {
-    List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, journal);
+    List<KnownEntry> known = Journal.of(journal).known();
     Set<ResponseKey> responseKeys = new HashSet<>();
     known.stream()
         .filter(KnownEntry::isActive)

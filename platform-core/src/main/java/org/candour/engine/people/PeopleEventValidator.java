@@ -1,6 +1,5 @@
 package org.candour.engine.people;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +33,7 @@ import org.candour.engine.cases.ReferralValidator;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.ErasureValidator;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
@@ -274,7 +274,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
 
   private void validateWithdrawal(Corrected corrected) {
     Optional<KnownEntry> known =
-        KnownEntry.upTo(Instant.MAX, context.people().journal()).stream()
+        Journal.of(context.people().journal()).known().stream()
             .filter(k -> k.sequence() == corrected.place())
             .findFirst();
     boolean may =

@@ -26,6 +26,7 @@ import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.cases.ReferralValidator;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -93,7 +94,7 @@ public record Roster(
     Map<PersonId, InvitedPerson> invited = new HashMap<>();
     Map<String, AppointmentStatus> held = new LinkedHashMap<>();
     Map<PersonId, PersonId> accounts = new HashMap<>();
-    List<KnownEntry> entries = KnownEntry.upTo(asKnownAt, journal);
+    List<KnownEntry> entries = Journal.of(journal).asOf(asKnownAt).known();
     for (KnownEntry known : entries) {
       if (!known.entry().effective()) {
         continue;

@@ -10,6 +10,7 @@ import org.candour.domain.body.Seat;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /** Finds a body's vacant seats on a day, including seats that apply only to some cases. */
@@ -48,8 +49,7 @@ public record VacancyFinder(
             + " has "
             + seat.places()
             + " places, of which "
-            + vacant
-            + (vacant == 1 ? " is vacant." : " are vacant.");
+            + Plural.count(vacant, "is vacant.", "are vacant.");
   }
 
   private Optional<Vacancy> deputy(Seat seat) {

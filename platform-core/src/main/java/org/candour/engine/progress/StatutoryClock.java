@@ -2,6 +2,7 @@ package org.candour.engine.progress;
 
 import java.time.LocalDate;
 import java.util.List;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 
@@ -46,7 +47,7 @@ public record StatutoryClock(
     String state = deadline.target() ? "past the target date" : "overdue";
     return unit == Unit.MONTH || over < 1
         ? Character.toUpperCase(state.charAt(0)) + state.substring(1)
-        : over + " " + unit.noun + (over == 1 ? " " : "s ") + state;
+        : over + " " + unit.noun + Plural.choose(over, " ", "s ") + state;
   }
 
   /** What a clock counts. */

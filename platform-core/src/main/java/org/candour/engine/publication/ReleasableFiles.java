@@ -1,6 +1,5 @@
 package org.candour.engine.publication;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Decides which of a review's files a step may publish. */
@@ -39,7 +39,7 @@ public record ReleasableFiles(
 
   public static ReleasableFiles of(
       ReviewStatus review, String step, PublicationRules rules, List<JournalEntry> journal) {
-    return new ReleasableFiles(review, step, rules, KnownEntry.upTo(Instant.MAX, journal));
+    return new ReleasableFiles(review, step, rules, Journal.of(journal).known());
   }
 
   /** Returns the document that must be published, given the step's own answer. */

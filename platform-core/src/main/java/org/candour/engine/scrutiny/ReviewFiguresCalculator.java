@@ -49,7 +49,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     if (assessment.mistake().isPresent()) {
       return List.of();
     }
-    List<KnownEntry> known = KnownEntry.upTo(now, caseFile.journal());
+    List<KnownEntry> known = caseFile.journal().asOf(now).known();
     int challenges = ScrutinyValidator.countUnanswered(known);
     return assessment.reviews().stream()
         .map(r -> of(r, assessment, entriesOf(r, known), challenges))

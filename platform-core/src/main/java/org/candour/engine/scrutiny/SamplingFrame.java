@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -53,7 +54,7 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
 
   /** Returns a phrase such as "1 decided case referred from ... to ...". */
   public String decided(int count) {
-    return count + (count == 1 ? " decided case " : " decided cases ") + referred();
+    return Plural.count(count, "decided case ", "decided cases ") + referred();
   }
 
   private String referred() {

@@ -36,10 +36,7 @@ public final class CaseSummariser {
   public CaseSummariser(CaseFile caseFile, Assessment assessment) {
     this.caseFile = caseFile;
     this.assessment = assessment;
-    this.entries =
-        KnownEntry.upTo(assessment.knownAt(), caseFile.journal()).stream()
-            .filter(KnownEntry::isActive)
-            .toList();
+    this.entries = caseFile.journal().asOf(assessment.knownAt()).active().toList();
     this.plan = new PlanSummariser(entries);
   }
 

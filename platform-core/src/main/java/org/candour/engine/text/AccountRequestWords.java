@@ -10,6 +10,7 @@ import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
 import org.candour.domain.journal.InvitationEvent.AccountDeclined;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Roster;
 
@@ -115,6 +116,6 @@ public record AccountRequestWords(Roster roster, Map<String, String> names) {
   }
 
   private String nameOf(PersonId person) {
-    return names.getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(names, person);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.engine.text;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.ContactEvent;
@@ -9,7 +8,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /** Describes contact with the family and practitioners. A title never includes a name. */
 record ContactEntryFormatter(CaseNames names, List<JournalEntry> history) {
@@ -47,7 +46,7 @@ record ContactEntryFormatter(CaseNames names, List<JournalEntry> history) {
 
   private Optional<String> name(String member) {
     if (Contacts.isPractitioner(member)) {
-      return Contacts.of(KnownEntry.upTo(Instant.MAX, history)).person(member).map(Contact::name);
+      return Contacts.of(Journal.of(history).known()).person(member).map(Contact::name);
     }
     Family family = Family.includingRemoved(history);
     return family.member(member).map(family::nameWithRelationship);

@@ -33,6 +33,7 @@ import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.WebhookEvent.ProgramTold;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
@@ -194,7 +195,7 @@ public record PartnershipEntryFormatter(
   }
 
   private String name(PersonId person) {
-    return names.getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(names, person);
   }
 
   private List<String> details(JournalEvent event) {

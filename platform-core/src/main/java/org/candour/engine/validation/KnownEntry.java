@@ -1,6 +1,5 @@
 package org.candour.engine.validation;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,16 +21,10 @@ public record KnownEntry(
     EventTime happened,
     boolean withdrawn,
     boolean confirmed) {
-  /**
-   * Returns the entries recorded up to an instant, in order, each with the corrections made by
-   * then.
-   */
-  public static List<KnownEntry> upTo(Instant knownAt, List<JournalEntry> journal) {
+  static List<KnownEntry> withCorrections(List<JournalEntry> journal) {
     List<KnownEntry> known = new ArrayList<>(journal.size());
     for (JournalEntry entry : journal) {
-      if (entry.metadata().recorded().isAfter(knownAt)) {
-        break;
-      }
+
       KnownEntry next =
           new KnownEntry(entry, entry.event(), entry.metadata().happened(), false, false);
       known.add(next);

@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.candour.domain.rule.Plural;
 import org.candour.proof.VerificationKey;
 
 /**
@@ -163,7 +164,7 @@ record BackupFolder(Path path, Map<String, String> written) {
       throw new ImportException(
           "This backup was changed or damaged: "
               + String.join(", ", other)
-              + (other.size() == 1 ? " does" : " do")
+              + Plural.choose(other.size(), " does", " do")
               + " not match manifest.txt. Use another backup.");
     }
   }

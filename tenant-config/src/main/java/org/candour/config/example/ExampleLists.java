@@ -1,6 +1,5 @@
 package org.candour.config.example;
 
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,6 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Ruling;
 
 /** Fills the lists of people, recommendations and actions that an example's steps depend on. */
@@ -134,7 +132,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
   }
 
   private List<Contact> listed(ForEach list) {
-    return Contacts.of(KnownEntry.upTo(Instant.MAX, run().caseFile().journal())).in(list);
+    return Contacts.of(run().caseFile().journal().known()).in(list);
   }
 
   private void recommend() {

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.CountingConvention;
 import org.candour.domain.time.Days;
@@ -97,7 +98,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   }
 
   public static String questions(int count) {
-    return count == 1 ? "1 question" : count + " questions";
+    return Plural.count(count, "question");
   }
 
   /** Returns the quorum of the panel that takes a decision; empty for any other step. */

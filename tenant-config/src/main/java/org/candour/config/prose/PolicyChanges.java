@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.prose.Glossary.Term;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 
@@ -242,7 +243,7 @@ public record PolicyChanges(List<Changed> all) {
 
   private static void addUnchangedCount(int same, List<String> told) {
     if (same > 0) {
-      told.add(same == 1 ? "1 unchanged item" : same + " unchanged items");
+      told.add(Plural.count(same, "unchanged item"));
     }
   }
 

@@ -3,6 +3,7 @@ package org.candour.config.prose;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /** Describes how a step is repeated, and the list that it fills. */
@@ -28,8 +29,7 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
                     "check after",
                     "When",
                     "Each check is due "
-                        + months
-                        + (months == 1 ? " month" : " months")
+                        + Plural.count(months, "month")
                         + " after the action was done, unless another date is booked."));
     items.makes().ifPresent(list -> add("makes", "Responsibility", made(list)));
     addPlanRules(items.plan());

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.dryrun.CaseDifference;
 
 /**
@@ -68,15 +69,14 @@ public record ChangeLine(String text, Risk risk, String effect) {
     Risk risk = affected > 0 ? Risk.AFFECTS_CASES : change.risk();
     if (overdue > 0) {
       risk = Risk.MAKES_OVERDUE;
-      effect.add(
-          overdue + (overdue == 1 ? " live case becomes" : " live cases become") + " overdue");
+      effect.add(Plural.count(overdue, "live case becomes", "live cases become") + " overdue");
     }
     if (affected > overdue) {
       long others = affected - overdue;
       effect.add(
           others
               + (overdue > 0 ? " more" : "")
-              + (others == 1 ? " live case changes" : " live cases change"));
+              + Plural.choose(others, " live case changes", " live cases change"));
     }
     return new ChangeLine(
         change.text(), Collections.min(List.of(risk, change.risk())), String.join(" and ", effect));

@@ -31,6 +31,7 @@ import org.candour.config.review.DraftQuestion.Choice;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 
 /** Asks one question for each result of the examples that a draft changes. */
@@ -331,7 +332,7 @@ final class ExamplePrompts {
   }
 
   private static String count(int examples) {
-    return examples == 1 ? "1 example" : examples + " examples";
+    return Plural.count(examples, "example");
   }
 
   private Prompt prompt(BrokenExampleGroup group) {

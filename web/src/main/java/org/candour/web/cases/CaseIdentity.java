@@ -14,6 +14,7 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -108,9 +109,7 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     if (age.getYears() > 0) {
       return Integer.toString(age.getYears());
     }
-    return age.getMonths() > 0
-        ? age.getMonths() + (age.getMonths() == 1 ? " month" : " months")
-        : "under 1 month";
+    return age.getMonths() > 0 ? Plural.count(age.getMonths(), "month") : "under 1 month";
   }
 
   private static Optional<LocalDate> date(Facts facts, Pattern id) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -39,7 +40,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     if (findings > 0) {
       notices.add(
           Link.to(
-              findings == 1 ? "1 entry needs checking" : findings + " entries need checking",
+              Plural.count(findings, "entry needs checking", "entries need checking"),
               base + "/steps#again"));
     }
     view.assessment().open().stream()
@@ -65,7 +66,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     if (requests > 0) {
       notices.add(
           Link.to(
-              (requests == 1 ? "1 person has" : requests + " people have") + " requested access",
+              Plural.count(requests, "person has", "people have") + " requested access",
               base + "/access"));
     }
     return notices;

@@ -13,6 +13,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -94,7 +95,7 @@ public record CasePageFactory(CaseView view) {
 
   /** Returns the sequence numbers of the entries that await confirmation. */
   private Set<Long> awaitingConfirmation() {
-    return KnownEntry.upTo(Instant.MAX, view.history()).stream()
+    return Journal.of(view.history()).known().stream()
         .filter(KnownEntry::awaitsConfirmation)
         .map(KnownEntry::sequence)
         .collect(Collectors.toSet());

@@ -6,8 +6,10 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -56,10 +58,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
                               + " ("
                               + action
                                   .person()
-                                  .map(
-                                      person ->
-                                          view.names().getOrDefault(person.value(), person.value())
-                                              + ", ")
+                                  .map(person -> PersonNames.nameOf(view.names(), person) + ", ")
                                   .orElse("")
                               + FrameworkNames.agency(view.framework(), action.agency())
                               + ")")
@@ -100,6 +99,6 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
   }
 
   private static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
+    return Plural.count(number, noun);
   }
 }

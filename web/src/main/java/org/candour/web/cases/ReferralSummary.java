@@ -1,11 +1,11 @@
 package org.candour.web.cases;
 
-import java.time.Instant;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -19,7 +19,7 @@ public record ReferralSummary(String question, String text, String href) {
   private static final int LONGEST = 600;
 
   public static Optional<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
-    return KnownEntry.upTo(Instant.MAX, view.history()).stream()
+    return Journal.of(view.history()).known().stream()
         .filter(
             entry ->
                 entry.event() instanceof ReviewEvent.ReviewOpened opened

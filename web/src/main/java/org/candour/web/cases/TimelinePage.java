@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.StepDeadline;
@@ -73,12 +74,10 @@ public record TimelinePage(
             .toList();
     return done
         + " of "
-        + all.size()
-        + (all.size() == 1 ? " deadline has been met. " : " deadlines have been met. ")
+        + Plural.count(all.size(), "deadline has been met. ", "deadlines have been met. ")
         + (late.isEmpty()
             ? "Nothing is overdue."
-            : late.size()
-                + (late.size() == 1 ? " is overdue: " : " are overdue: ")
+            : Plural.count(late.size(), "is overdue: ", "are overdue: ")
                 + String.join("; ", late)
                 + ".");
   }

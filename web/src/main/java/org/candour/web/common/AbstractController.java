@@ -10,7 +10,6 @@ import java.security.Principal;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.candour.application.PartnershipService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
@@ -19,6 +18,7 @@ import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

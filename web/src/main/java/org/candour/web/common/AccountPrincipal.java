@@ -1,8 +1,8 @@
 package org.candour.web.common;
 
 import java.security.Principal;
-import org.candour.application.PartnershipService;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

@@ -8,7 +8,7 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.ext.Provider;
 import java.security.Principal;
-import org.candour.application.PartnershipService;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PersonId;
 
 /** Gives a signed-in request an {@link AccountPrincipal}, before a sandbox may replace it. */

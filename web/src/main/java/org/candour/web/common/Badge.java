@@ -3,6 +3,7 @@ package org.candour.web.common;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
@@ -93,7 +94,7 @@ public record Badge(Look look, String text) {
   }
 
   private static String count(long days) {
-    return days == 1 ? "1 day" : days + " days";
+    return Plural.count(days, "day");
   }
 
   /** Returns the last day that is in time for a deadline given as an exclusive instant. */

@@ -13,6 +13,7 @@ import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
@@ -170,12 +171,7 @@ public record AgendaItemPanel(
         .distinct()
         .filter(
             person -> item.sitting().present().stream().anyMatch(a -> a.person().equals(person)))
-        .map(
-            person ->
-                new Pick(
-                    person.value(),
-                    view.names().getOrDefault(person.value(), person.value()),
-                    false))
+        .map(person -> new Pick(person.value(), PersonNames.nameOf(view.names(), person), false))
         .toList();
   }
 
@@ -185,7 +181,7 @@ public record AgendaItemPanel(
         .distinct()
         .filter(
             person -> item.sitting().present().stream().noneMatch(a -> a.person().equals(person)))
-        .map(person -> view.names().getOrDefault(person.value(), person.value()))
+        .map(person -> PersonNames.nameOf(view.names(), person))
         .toList();
   }
 }

@@ -8,6 +8,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.BusinessEvent.MotionPut;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.common.Urls;
 
@@ -74,7 +75,7 @@ public record BusinessPanel(
                 item.origin(),
                 view.kind(item),
                 item.item().details().inPublic() ? "" : view.publicity(item),
-                papers == 0 ? "" : papers == 1 ? "1 paper" : papers + " papers")
+                papers == 0 ? "" : Plural.count(papers, "paper"))
             .filter(label -> !label.isEmpty())
             .collect(Collectors.joining(" · "));
     boolean agreed =

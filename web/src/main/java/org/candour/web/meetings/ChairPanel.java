@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -73,6 +74,6 @@ public record ChairPanel(
   }
 
   private static String name(MeetingView view, PersonId person) {
-    return view.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(view.names(), person);
   }
 }

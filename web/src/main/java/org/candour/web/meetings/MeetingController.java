@@ -28,6 +28,7 @@ import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
 import org.candour.domain.rule.Sentence;
@@ -42,7 +43,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.messaging.mail.EmailAvailability;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a meeting: who is present, and whether each item can be decided. */

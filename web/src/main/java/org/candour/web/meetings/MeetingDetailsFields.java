@@ -10,6 +10,7 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.meetings.JoiningLink;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.common.form.FieldError;
@@ -91,8 +92,8 @@ public record MeetingDetailsFields(
   static String length(int minutes) {
     int hours = minutes / 60;
     int rest = minutes % 60;
-    return ((hours == 0 ? "" : hours + (hours == 1 ? " hour" : " hours"))
-            + (rest == 0 ? "" : " " + rest + (rest == 1 ? " minute" : " minutes")))
+    return ((hours == 0 ? "" : Plural.count(hours, "hour"))
+            + (rest == 0 ? "" : " " + Plural.count(rest, "minute")))
         .strip();
   }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows.MeetingRow;
+import org.candour.domain.rule.Plural;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.meetings.bodies.BodyPage;
@@ -48,6 +49,6 @@ public record MeetingListPage(
         m.bodyName(),
         m.startsAt().displayText(m.closed()),
         base + Urls.of(m.body(), m.meeting()),
-        m.items() == 0 ? "" : m.items() == 1 ? "1 item" : m.items() + " items");
+        m.items() == 0 ? "" : Plural.count(m.items(), "item"));
   }
 }

@@ -17,6 +17,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.cases.access.DeclarationLinks;
@@ -180,6 +181,6 @@ record MeetingPageFactory(
   }
 
   private String name(PersonId person) {
-    return view.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(view.names(), person);
   }
 }

@@ -9,6 +9,7 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.web.common.form.FieldError;
@@ -117,7 +118,7 @@ public record RsvpPanel(
   }
 
   private static String name(MeetingView view, PersonId person) {
-    return view.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(view.names(), person);
   }
 
   /** Validates a reply to an invitation. */

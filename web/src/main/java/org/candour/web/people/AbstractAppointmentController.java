@@ -12,6 +12,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.http.MaxBodySize;
@@ -24,7 +25,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormStage;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.eclipse.microprofile.config.Config;
 
 /**
  * Base controller for appointing a person in three stages: role and dates, declarations, and
@@ -33,7 +33,7 @@ import org.eclipse.microprofile.config.Config;
 @Controller
 public abstract class AbstractAppointmentController extends AbstractController {
   @Inject PeopleService peopleService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @Context
   @SuppressWarnings("NullAway.Init")
@@ -73,7 +73,7 @@ public abstract class AbstractAppointmentController extends AbstractController {
   }
 
   private Response appoint(Caller caller, AppointmentForm form) {
-    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handsOver = !email.hasServer();
     return OutcomePage.of(
         peopleService.execute(caller.user(), form.command(handsOver), form.options()),
         view -> done(view, form, caller),

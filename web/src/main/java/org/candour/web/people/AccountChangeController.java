@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.rule.Reason;
@@ -28,7 +29,6 @@ import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
-import org.eclipse.microprofile.config.Config;
 
 /** Lets the business unit send a person a link that moves them to a new account. */
 @Path("p/{partnership}/people/account")
@@ -38,7 +38,7 @@ public class AccountChangeController extends AbstractController {
   private static final String ADDRESS = "address";
 
   @Inject PeopleService peopleService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @GET
   public Response form(@Context UriInfo here) {
@@ -53,7 +53,7 @@ public class AccountChangeController extends AbstractController {
     Caller caller = caller();
     PeopleView view = view(caller);
     PersonId person = person(view, form);
-    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handsOver = !email.hasServer();
     return OutcomePage.of(
         peopleService.execute(
             caller.user(),

@@ -6,6 +6,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
@@ -55,7 +56,7 @@ record AppointmentFormatter(PeopleView view) {
   }
 
   String name(PersonId person) {
-    return view.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(view.names(), person);
   }
 
   /** Finds a known person by id, including by the id that they had as an invitee. */

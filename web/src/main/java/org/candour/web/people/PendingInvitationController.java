@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
@@ -24,7 +25,6 @@ import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
-import org.eclipse.microprofile.config.Config;
 
 /**
  * Handles the invitation buttons on the People page: send again, withdraw, and confirm or decline
@@ -35,7 +35,7 @@ import org.eclipse.microprofile.config.Config;
 @RequestScoped
 public class PendingInvitationController extends AbstractController {
   @Inject PeopleService peopleService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   /**
    * Redirects a GET, as after an expired session, to the people page, which lists the invitations.
@@ -67,7 +67,7 @@ public class PendingInvitationController extends AbstractController {
   }
 
   private PeopleCommand command(FormData form) {
-    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handsOver = !email.hasServer();
     return switch (form.text("do")) {
       case "confirm" -> new InvitationCommand.ConfirmAccount(accountRequest(form));
       case "decline" -> new InvitationCommand.DeclineAccount(accountRequest(form), handsOver);

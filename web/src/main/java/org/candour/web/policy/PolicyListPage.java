@@ -3,6 +3,7 @@ package org.candour.web.policy;
 import java.util.List;
 import org.candour.config.prose.PolicySearch;
 import org.candour.config.prose.PolicyTopic;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.web.common.RuleLink;
 import org.candour.web.policy.PolicyPage.WarningView;
@@ -54,7 +55,7 @@ public record PolicyListPage(
       return "Showing the best %d of %d sections. Add more words to narrow your search."
           .formatted(MAX_RESULTS, count);
     }
-    return count == 1 ? "1 section matches your search." : count + " sections match your search.";
+    return Plural.count(count, "section matches your search.", "sections match your search.");
   }
 
   static PolicyListPage assumptions(PolicyOutline outline) {

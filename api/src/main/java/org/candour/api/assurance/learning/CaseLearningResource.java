@@ -20,8 +20,8 @@ import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint for the findings, learning events and course of a case or matter. */
 @Path("partnerships/{partnership}/cases/{reference}/learning")
@@ -31,7 +31,7 @@ public class CaseLearningResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject LearningService learningService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @GET
   public CaseLearningResponse read() {
@@ -46,9 +46,7 @@ public class CaseLearningResource extends AbstractResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response execute(JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = caller().user();
-    LearningCommand command =
-        LearningCommandParser.read(
-            json, config.getOptionalValue("candour.mail.host", String.class).isEmpty());
+    LearningCommand command = LearningCommandParser.read(json, !email.hasServer());
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(

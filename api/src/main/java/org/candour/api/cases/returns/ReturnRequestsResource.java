@@ -30,10 +30,10 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.http.MaxBodySize;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint by which the business unit requests and chases the returns of one step. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests")
@@ -45,7 +45,7 @@ public class ReturnRequestsResource extends AbstractResource {
 
   @Inject CaseService caseService;
   @Inject ReturnRequestService returnRequestService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @PathParam("review")
   String review = "";
@@ -66,7 +66,7 @@ public class ReturnRequestsResource extends AbstractResource {
   public Response send(JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = user();
     CaseView view = caseService.view(user, reference).orElseThrow(ProblemException::notFound);
-    boolean mailServer = config.getOptionalValue("candour.mail.host", String.class).isPresent();
+    boolean mailServer = email.hasServer();
     ReturnRequestCommand command =
         json.oneOf("do", ACTIONS, Action.REQUEST_RETURNS) == Action.CHASE_RETURNS
             ? new ReturnRequestCommand.ChaseReturns(

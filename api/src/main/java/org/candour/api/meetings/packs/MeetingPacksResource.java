@@ -21,8 +21,8 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.Heavy;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint for a meeting's packs. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs")
@@ -35,7 +35,7 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @PathParam("meeting")
   String meeting = "";
 
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @Override
   PackTarget.OfMeeting target() {
@@ -71,7 +71,6 @@ public class MeetingPacksResource extends AbstractPacksResource {
   }
 
   private PackDispatchResponse response(PackDispatch dispatch) {
-    return PackDispatchResponse.of(
-        dispatch, config.getOptionalValue("candour.mail.host", String.class).isPresent());
+    return PackDispatchResponse.of(dispatch, email.hasServer());
   }
 }

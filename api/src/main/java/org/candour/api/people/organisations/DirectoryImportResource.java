@@ -17,10 +17,10 @@ import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint that imports organisations and their contacts. */
 @Path("partnerships/{partnership}/organisations/import")
@@ -28,7 +28,7 @@ import org.eclipse.microprofile.config.Config;
 @RequestScoped
 public class DirectoryImportResource extends AbstractResource {
   @Inject OrganisationService organisationService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
@@ -36,7 +36,7 @@ public class DirectoryImportResource extends AbstractResource {
   @Heavy
   public Response run(JsonRequest json) {
     TenantUser user = user();
-    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handOver = !email.hasServer();
     TableImport importer =
         organisationService.importer(user, handOver).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(

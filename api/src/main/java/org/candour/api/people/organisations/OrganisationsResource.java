@@ -24,10 +24,10 @@ import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint for a partnership's directory of named organisations. */
 @Path("partnerships/{partnership}/organisations")
@@ -37,7 +37,7 @@ public class OrganisationsResource extends AbstractResource {
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
   @Inject OrganisationService organisationService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   /** The values of {@code do}. */
   enum Action {
@@ -73,7 +73,7 @@ public class OrganisationsResource extends AbstractResource {
   }
 
   private OrganisationCommand read(JsonRequest json) {
-    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handOver = !email.hasServer();
     return switch (json.oneOf("do", ACTIONS, Action.ADD_ORGANISATION)) {
       case ADD_ORGANISATION ->
           new OrganisationCommand.AddOrganisation(

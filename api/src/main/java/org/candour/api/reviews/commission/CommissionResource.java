@@ -22,12 +22,12 @@ import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.http.MaxBodySize;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint for the reviewers and costs of a case's reviews. */
 @Path("partnerships/{partnership}/cases/{reference}/commission")
@@ -37,7 +37,7 @@ public class CommissionResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject CommissionService commissionService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @GET
   public CommissionResponse read() {
@@ -54,7 +54,7 @@ public class CommissionResource extends AbstractResource {
             .flatMap(review -> review.step().questions().stream())
             .map(PathwayQuestion::field)
             .collect(Collectors.groupingBy(Field::id));
-    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handOver = !email.hasServer();
     CommissionCommand command =
         CommissionCommandParser.read(json, new JsonAnswerParser(questions), handOver);
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();

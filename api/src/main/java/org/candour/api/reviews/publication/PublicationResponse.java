@@ -12,6 +12,7 @@ import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.document.inspect.TextLocation;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.contacts.SignificantDate;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleaseStatus;
@@ -91,9 +92,7 @@ public record PublicationResponse(
           release.checkers().stream()
               .map(
                   person ->
-                      new CheckerResponse(
-                          person.value(),
-                          view.names().getOrDefault(person.value(), person.value())))
+                      new CheckerResponse(person.value(), PersonNames.nameOf(view.names(), person)))
               .toList(),
           status.assignee().map(PersonId::value),
           release

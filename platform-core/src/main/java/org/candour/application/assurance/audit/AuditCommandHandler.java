@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
@@ -125,7 +124,10 @@ record AuditCommandHandler(
             .request()
             .open(reference)
             .flatMap(other -> AuditView.of(context.request(), other))
-            .orElseThrow(() -> refused(Reason.input("from", "Select an audit that you can open.")));
+            .orElseThrow(
+                () ->
+                    RollbackException.refused(
+                        Reason.input("from", "Select an audit that you can open.")));
     context
         .request()
         .accessLog()
@@ -145,7 +147,7 @@ record AuditCommandHandler(
     AuditFormView form =
         forms
             .find(command.agency(), command.subject())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("form")));
+            .orElseThrow(() -> RollbackException.notFound("form"));
     Map<String, AuditAnswer> answers = changed(form.answers(), command.answers());
     if (command.restUnavailable()) {
       answers.replaceAll(
@@ -161,7 +163,7 @@ record AuditCommandHandler(
     } else if (form.agency().own() && form.isEditable()) {
       forms.saveDraft(form, answers);
     } else {
-      throw refused(
+      throw RollbackException.refused(
           Reason.authority(
               "Only the agency can save a draft, and only until its answers are moderated."));
     }
@@ -202,7 +204,7 @@ record AuditCommandHandler(
     for (AuditCommand.Given given : changes) {
       if (view.audit().questions().stream()
           .noneMatch(question -> question.id().equals(given.question()))) {
-        throw refused(
+        throw RollbackException.refused(
             Reason.input(
                 "answers", "One of the answers is to a question that this audit does not ask."));
       }
@@ -233,9 +235,5 @@ record AuditCommandHandler(
 
   private void append(JournalEvent event) {
     new CaseCommandHandler(context).append(opened.row(), opened.journal(), List.of(event));
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

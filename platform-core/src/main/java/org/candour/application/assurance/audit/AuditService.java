@@ -1,7 +1,6 @@
 package org.candour.application.assurance.audit;
 
 import java.util.Optional;
-import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -49,26 +48,20 @@ public record AuditService(CommandRunner runner, QueryRunner queries) {
 
   public Outcome<AuditView> execute(
       TenantUser user, String reference, AuditCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(reference);
+        (context, opened) -> {
           new AuditCommandHandler(context, opened, require(context, opened)).execute(command);
-          return new CommandRunner.Written<>(
-              require(context, new CaseCommandHandler(context).find(reference)),
-              opened.row().reference());
+          return require(context, context.openCase(reference));
         },
-        where ->
-            view(user, where)
-                .<Outcome<AuditView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("audit")));
+        () -> view(user, reference));
   }
 
   private static AuditView require(CommandContext context, RequestContext.OpenedCase opened) {
     return AuditView.of(context.request(), opened)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("audit")));
+        .orElseThrow(() -> RollbackException.notFound("audit"));
   }
 }

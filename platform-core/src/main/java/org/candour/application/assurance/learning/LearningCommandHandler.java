@@ -14,7 +14,6 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -180,7 +179,7 @@ record LearningCommandHandler(
         new ParticipantListParser(
             command.list(), journal().course(command.review()).participants());
     if (!list.errors().isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(list.errors()));
+      throw RollbackException.refused(list.errors());
     }
     if (list.added().size() > Course.MAX_PARTICIPANTS) {
       throw refusal(
@@ -238,7 +237,7 @@ record LearningCommandHandler(
                 new CaseCommandHandler(dated)
                     .appendIfAccepted(
                         opened.row(),
-                        new PartnershipData.Journal(held.entries(), held.head()),
+                        new PartnershipData.StoredJournal(held.entries(), held.head()),
                         List.of(done(review, step))))
         .ifPresent(updated -> followUp.after(context, updated.row(), updated.assessment()));
   }
@@ -311,7 +310,7 @@ record LearningCommandHandler(
       return context;
     }
     if (step.state() == StepStatus.State.WAITS) {
-      throw new RollbackException(new Outcome.Refused<>(step.waitsFor()));
+      throw RollbackException.refused(step.waitsFor());
     }
     return step.state() == StepStatus.State.OPEN
         ? new CommandContext(context.request(), options.reportedAt(context.happened()))
@@ -350,6 +349,6 @@ record LearningCommandHandler(
   }
 
   static RollbackException refusal(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    return RollbackException.refused(reason);
   }
 }

@@ -2,7 +2,6 @@ package org.candour.application.assurance.learning;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseFollowUp;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
@@ -79,17 +78,13 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
         options,
         Optional.of(reference),
         context -> {
-          CaseCommandHandler cases = new CaseCommandHandler(context);
-          RequestContext.OpenedCase opened = cases.find(reference);
+          RequestContext.OpenedCase opened = context.openCase(reference);
           List<SurveyLinkIssuer.Issued> links =
               new LearningCommandHandler(context, opened, followUp).handle(command);
           return new CommandRunner.Written<>(
-              CaseLearning.of(context.request(), cases.find(reference), links).orElseThrow(),
+              CaseLearning.of(context.request(), context.openCase(reference), links).orElseThrow(),
               opened.row().reference());
         },
-        where ->
-            view(user, where)
-                .<Outcome<CaseLearning>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("case")));
+        where -> view(user, where));
   }
 }

@@ -110,10 +110,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.empty(),
         context -> write(context, command),
-        id ->
-            view(user, id)
-                .<Outcome<SharedLearning>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("item")));
+        id -> view(user, id));
   }
 
   private static CommandRunner.Written<SharedLearning> write(
@@ -121,7 +118,8 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
     RequestContext request = context.request();
     CaseRow row = caseOf(request, command.item()).orElseThrow(SharingService::notFound);
     SharedLearning item = find(request, row, command.item()).orElseThrow(SharingService::notFound);
-    PartnershipData.Journal journal = context.data().cases().load(row, context.now()).journal();
+    PartnershipData.StoredJournal journal =
+        context.data().cases().load(row, context.now()).journal();
     if (command instanceof SharingCommand.NameAttendee name) {
       requireAgency(item, name.agency());
       new CaseCommandHandler(context)
@@ -181,6 +179,6 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static RollbackException notFound() {
-    return new RollbackException(new Outcome.NotFound<>("item"));
+    return RollbackException.notFound("item");
   }
 }

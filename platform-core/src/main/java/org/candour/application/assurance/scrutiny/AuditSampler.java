@@ -23,6 +23,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.ReviewFigures;
@@ -179,7 +180,7 @@ public record AuditSampler(RequestContext request) {
     Actor by = entry.metadata().by();
     return new SampleView.Row(
         entry.sequence(),
-        request.data().names().getOrDefault(by.person().value(), "A former user"),
+        PersonNames.nameOf(request.data().names(), by.person(), "A former user"),
         by.capacity(),
         entry.metadata().recorded(),
         frame(sampleDrawn),

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.journal.JournalWriter;
@@ -61,7 +60,7 @@ record DiaryHandler(CommandContext context) {
     ReviewType type =
         type(request)
             .filter(found -> context.caller().scrutinises())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("diary")));
+            .orElseThrow(() -> RollbackException.notFound("diary"));
     List<JournalEvent> events = new ArrayList<>();
     if (command instanceof ScrutinyAuditCommand.SaveDiaryEntry save) {
       save.replaces().map(this::removal).ifPresent(events::add);

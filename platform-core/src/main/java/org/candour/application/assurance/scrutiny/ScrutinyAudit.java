@@ -20,6 +20,7 @@ import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -158,8 +159,7 @@ record ScrutinyAudit(
         reference(),
         review.type(),
         review.opened().day(),
-        author()
-            .map(author -> request.data().names().getOrDefault(author.value(), "A former user")),
+        author().map(author -> PersonNames.nameOf(request.data().names(), author, "A former user")),
         isAbandoned(),
         canSample(),
         ownSample().map(this::work),

@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.request.CommandContext;
@@ -101,7 +100,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
       throw refusal(Reason.input("concept", "Select a type of review from the list."));
     }
     if (!errors.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(errors));
+      throw RollbackException.refused(errors);
     }
     Map<String, String> reviews =
         new AuditSampler(context.request()).decidedReviews(frame, context.person(), context.now());
@@ -212,7 +211,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
                             errors.add(
                                 Reason.input(id, "That question is not on this worksheet."))));
     if (!errors.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(errors));
+      throw RollbackException.refused(errors);
     }
     append(sampled, new ScrutinyAuditEvent.WorksheetSaved(audit.reference(), command.answers()));
   }
@@ -311,9 +310,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   }
 
   private SampledCase sampled(int position) {
-    return audit
-        .sampled(position)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("worksheet")));
+    return audit.sampled(position).orElseThrow(() -> RollbackException.notFound("worksheet"));
   }
 
   private void append(SampledCase sampled, JournalEvent event) {
@@ -338,6 +335,6 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   }
 
   static RollbackException refusal(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    return RollbackException.refused(reason);
   }
 }

@@ -75,7 +75,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
                                   type.name() + ", " + LondonTime.dayOf(context.now()).getYear())
                               .reference()));
         },
-        reference -> replay(user, reference));
+        reference -> view(user, reference));
   }
 
   static CaseRow open(CommandContext context, ReviewType type, String title) {
@@ -101,23 +101,17 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
           new ScrutinyAuditCommandHandler(context, require(context, reference)).handle(command);
           return written(context, reference);
         },
-        where -> replay(user, where));
+        where -> view(user, where));
   }
 
   private static ScrutinyAudit require(CommandContext context, String reference) {
-    return ScrutinyAudit.of(context.request(), new CaseCommandHandler(context).find(reference))
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("audit")));
+    return ScrutinyAudit.of(context.request(), context.openCase(reference))
+        .orElseThrow(() -> RollbackException.notFound("audit"));
   }
 
   private static CommandRunner.Written<ScrutinyAuditView> written(
       CommandContext context, String reference) {
     return new CommandRunner.Written<>(require(context, reference).view(), reference);
-  }
-
-  private Outcome<ScrutinyAuditView> replay(TenantUser user, String reference) {
-    return view(user, reference)
-        .<Outcome<ScrutinyAuditView>>map(Outcome.Done::new)
-        .orElseGet(() -> new Outcome.NotFound<>("audit"));
   }
 
   public Optional<ScrutinyAuditView> view(TenantUser user, String reference) {
@@ -245,9 +239,6 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
           return new CommandRunner.Written<>(
               new WorkspaceBuilder(context.request()).build(), "diary");
         },
-        where ->
-            workspace(user)
-                .<Outcome<ScrutinyWorkspace>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("diary")));
+        where -> workspace(user));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -75,7 +76,7 @@ public record ScrutinyAuditView(
 
     /** Returns a phrase such as "2 of 6 cases audited". */
     public String progress() {
-      return completed() + " of " + total() + (total() == 1 ? " case" : " cases") + " audited";
+      return completed() + " of " + Plural.count(total(), "case") + " audited";
     }
 
     /** Returns the number of cases to audit, which excludes those left out. */

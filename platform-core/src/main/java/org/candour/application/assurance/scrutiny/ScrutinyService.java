@@ -75,10 +75,10 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
         context -> {
           AuditSampler samples = new AuditSampler(context.request());
           if (!samples.isVisibleToCaller()) {
-            throw new RollbackException(new Outcome.NotFound<>("sample"));
+            throw RollbackException.notFound("sample");
           }
           PartnershipJournal journal = PartnershipJournal.of(context.request());
-          PartnershipData.Journal after =
+          PartnershipData.StoredJournal after =
               journal.append(
                   journal.journal(),
                   context.proposal(List.of(samples.draw(command))),
@@ -88,9 +88,6 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
               samples.view(after.entries().get(after.entries().size() - 1)),
               Integer.toString(after.entries().size()));
         },
-        place ->
-            sample(user, Long.parseLong(place))
-                .<Outcome<SampleView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("sample")));
+        place -> sample(user, Long.parseLong(place)));
   }
 }

@@ -41,6 +41,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -62,7 +63,7 @@ final class WorksheetBuilder {
         new CaseViewBuilder(request)
             .ofCase(
                 sampled.row().id(),
-                new PartnershipData.Journal(
+                new PartnershipData.StoredJournal(
                     AuditedDecision.withoutBlindAudits(loaded.caseFile()).journal(),
                     loaded.journal().head()),
                 loaded.assessment(),
@@ -91,7 +92,7 @@ final class WorksheetBuilder {
 
   List<FileView> files() {
     Set<Long> withdrawn =
-        KnownEntry.upTo(Instant.MAX, view.history()).stream()
+        Journal.of(view.history()).known().stream()
             .filter(KnownEntry::withdrawn)
             .map(KnownEntry::sequence)
             .collect(Collectors.toSet());
@@ -138,7 +139,7 @@ final class WorksheetBuilder {
                             }))
                 .toList(),
             "The policy sets no criteria."));
-    for (KnownEntry entry : KnownEntry.upTo(Instant.MAX, papers)) {
+    for (KnownEntry entry : Journal.of(papers).known()) {
       if (entry.isActive() && entry.event() instanceof ReviewEvent.ReviewOpened opened) {
         sections.add(
             Section.of(

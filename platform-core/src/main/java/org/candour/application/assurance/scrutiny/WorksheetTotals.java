@@ -13,6 +13,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /** Totals an audit's completed worksheets. A case that is still blind is never among them. */
@@ -39,8 +40,7 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
             "Sample",
             sample.drawn().size()
                 + " of the "
-                + sample.population()
-                + (sample.population() == 1 ? " decided case" : " decided cases")
+                + Plural.count(sample.population(), "decided case")
                 + " that the auditor could read, chosen at random"));
     long leftOut = work.count(ScrutinyAuditView.CaseState.LEFT_OUT);
     lines.add(

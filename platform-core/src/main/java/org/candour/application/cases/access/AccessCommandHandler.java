@@ -22,6 +22,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
@@ -200,7 +201,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   }
 
   private String name(PersonId person) {
-    return change().data().names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(change().data().names(), person);
   }
 
   private String capacity(PersonId person) {

@@ -81,7 +81,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
               .requestAccess(reference.strip(), reason);
           return new CommandRunner.Written<>(new RequestAccepted(), reference.strip());
         },
-        where -> new Outcome.Done<>(new RequestAccepted()));
+        where -> Optional.of(new RequestAccepted()));
   }
 
   /** Executes an access command on a case. */
@@ -97,12 +97,12 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
               context
                   .request()
                   .open(reference)
-                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+                  .orElseThrow(() -> RollbackException.notFound("case"));
           AccessCommandHandler.Result result = entries(context).handle(opened, command);
           return new CommandRunner.Written<>(
               new AccessResult(result.row().reference(), result.open()), result.row().reference());
         },
-        where -> new Outcome.Done<>(new AccessResult(where, hasAccess(user, where))));
+        where -> Optional.of(new AccessResult(where, hasAccess(user, where))));
   }
 
   private static AccessCommandHandler entries(CommandContext context) {

@@ -14,6 +14,7 @@ import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.access.Parties;
 import org.candour.engine.participants.AccessManagementRights;
@@ -164,6 +165,6 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
   }
 
   private String name(PersonId person) {
-    return request.data().names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(request.data().names(), person);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.application.cases.family;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.text.NameComparator;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -74,7 +74,7 @@ public record CaseChronology(
     Map<String, List<ChronologyEvent>> byAgency = new LinkedHashMap<>();
     boolean complete =
         view.limited().isEmpty() && view.unseen().isEmpty() && view.toDeclare().isEmpty();
-    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, view.history())) {
+    for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive() && known.event() instanceof ProgressEvent.StepDone done) {
         complete &= !(view.partly().contains(known.sequence()) && asksForChronology(view, done));
         List<ChronologyEvent> earlier =

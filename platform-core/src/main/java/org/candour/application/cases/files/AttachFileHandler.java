@@ -94,7 +94,7 @@ record AttachFileHandler(
                         taken,
                         replaces)),
                 where.replyKey()),
-        before -> new Outcome.Done<>(Optional.empty()));
+        before -> Optional.of(Optional.empty()));
   }
 
   private FileCommand.AttachFile command(
@@ -119,7 +119,7 @@ record AttachFileHandler(
     } else if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
       MeetingFiles.validate(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
     } else {
-      RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(where.subject());
+      RequestContext.OpenedCase opened = context.openCase(where.subject());
       CommandContext.requireAccepted(
           Engine.validate(
               opened.caseFile(),
@@ -133,7 +133,7 @@ record AttachFileHandler(
       CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
     if (taken.equals(PLACEHOLDER)) {
       validate(context, taken, replaces);
-      throw new RollbackException(new Outcome.NotFound<>("file"));
+      throw RollbackException.notFound("file");
     }
     String subject;
     long sequence;
@@ -146,7 +146,7 @@ record AttachFileHandler(
                   context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
     } else {
       CaseCommandHandler handler = new CaseCommandHandler(context);
-      RequestContext.OpenedCase opened = handler.find(where.subject());
+      RequestContext.OpenedCase opened = context.openCase(where.subject());
       subject = opened.row().id();
       handler.append(
           opened.row(),

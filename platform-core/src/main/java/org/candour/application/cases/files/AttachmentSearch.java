@@ -2,7 +2,6 @@ package org.candour.application.cases.files;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -45,7 +45,7 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
     public Set<Long> entriesIn(List<JournalEntry> visible) {
       return files.isEmpty()
           ? Set.of()
-          : KnownEntry.upTo(Instant.MAX, visible).stream()
+          : Journal.of(visible).known().stream()
               .filter(known -> known.isActive() && isAttachedBy(known.entry()))
               .map(KnownEntry::sequence)
               .collect(Collectors.toSet());

@@ -15,6 +15,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -78,7 +79,7 @@ public record FileView(
   static List<FileView> in(
       List<JournalEntry> journal, Map<String, FileRow> rows, Function<String, String> names) {
     Map<Long, KnownEntry> validEntries =
-        KnownEntry.upTo(Instant.MAX, journal).stream()
+        Journal.of(journal).known().stream()
             .filter(known -> known.isActive() && known.event().attachedFile().isPresent())
             .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
             .collect(Collectors.toMap(KnownEntry::sequence, known -> known));

@@ -21,6 +21,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -118,10 +119,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     return signOff()
             .map(entry -> entry.metadata().by())
             .map(
-                chair ->
-                    view.names().getOrDefault(chair.person().value(), chair.person().value())
-                        + "\n"
-                        + chair.capacity())
+                chair -> PersonNames.nameOf(view.names(), chair.person()) + "\n" + chair.capacity())
             .orElseGet(
                 () ->
                     view.caller().name()

@@ -1,12 +1,10 @@
 package org.candour.application.cases.matters;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.JournalWriter;
@@ -69,12 +67,9 @@ public record MeetingActionsMatter(CommandContext context) {
   }
 
   private static RollbackException notInPolicy() {
-    return new RollbackException(
-        new Outcome.Refused<>(
-            List.of(
-                Reason.integrity(
-                        "actions", "Your policy has no register for actions from meetings.")
-                    .withRemedy(
-                        "Update the policy, or add a type of business that holds meeting actions."))));
+    return RollbackException.refused(
+        Reason.integrity("actions", "Your policy has no register for actions from meetings.")
+            .withRemedy(
+                "Update the policy, or add a type of business that holds meeting actions."));
   }
 }

@@ -20,6 +20,7 @@ import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.text.NameComparator;
@@ -110,7 +111,7 @@ final class RequestReceiptBuilder {
         agency,
         context.caller().framework().register().agencyName(agency),
         recipients.stream()
-            .map(person -> context.data().names().getOrDefault(person.value(), person.value()))
+            .map(person -> PersonNames.nameOf(context.data().names(), person))
             .toList(),
         emailsSent() ? invited.stream().map(OrganisationContact::name).toList() : List.of(),
         respondents.mailbox().filter(address -> sends),

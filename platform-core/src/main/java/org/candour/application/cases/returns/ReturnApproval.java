@@ -2,7 +2,6 @@ package org.candour.application.cases.returns;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -51,7 +50,7 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
 
   void requestApproval(ReturnCommand.AskForWord askForWord, StepStatus status) {
     if (!((Step.Obligation) status.step()).agreedFirst()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.input("manager", "This return does not need a manager’s approval.")
               .withRemedy("Send it yourself."));
     }
@@ -59,13 +58,13 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
     if (context.options().strictness() == Strictness.FULL
         && !types.isEmpty()
         && types.stream().noneMatch(type -> askForWord.answer().equals(Optional.of(type.id())))) {
-      throw refused(Reason.input("answer", "Select the type of return."));
+      throw RollbackException.refused(Reason.input("answer", "Select the type of return."));
     }
     boolean eligible =
         new AgencyColleagueFinder(context.request(), opened)
             .of(at.agency()).stream().anyMatch(person -> person.equals(askForWord.manager()));
     if (!eligible) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.input("manager", "This person cannot approve the return.")
               .withRemedy("Select a colleague in your agency who has access to the case."));
     }
@@ -91,11 +90,11 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
             .filter(asked -> asked.manager().equals(context.person()))
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity("step", "This return is not waiting for your approval.")
                             .withRemedy("Reload the page. It may have changed.")));
     if (handBackReturn.reason().isBlank()) {
-      throw refused(Reason.input("reason", "Enter what needs to change."));
+      throw RollbackException.refused(Reason.input("reason", "Enter what needs to change."));
     }
     put(
         new ReturnApprovalRow(
@@ -130,9 +129,5 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
                         opened.row().id(),
                         task.code(),
                         "word-" + context.now().toEpochMilli()));
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

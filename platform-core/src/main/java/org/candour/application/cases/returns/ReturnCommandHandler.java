@@ -31,8 +31,7 @@ record ReturnCommandHandler(
     CommandContext context, RequestContext.OpenedCase opened, ReturnLocator at) {
 
   static ReturnCommandHandler of(CommandContext context, ReturnLocator locator) {
-    return new ReturnCommandHandler(
-        context, new CaseCommandHandler(context).find(locator.reference()), locator);
+    return new ReturnCommandHandler(context, context.openCase(locator.reference()), locator);
   }
 
   private ReturnViewBuilder views() {
@@ -40,9 +39,7 @@ record ReturnCommandHandler(
   }
 
   private StepStatus stepStatus() {
-    return views()
-        .stepStatus(at)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("return")));
+    return views().stepStatus(at).orElseThrow(() -> RollbackException.notFound("return"));
   }
 
   void execute(ReturnCommand command) {
@@ -65,7 +62,7 @@ record ReturnCommandHandler(
   }
 
   private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    return RollbackException.refused(reason);
   }
 
   private void requireNotSent() {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -56,7 +55,8 @@ final class ReturnRequestHandler {
   RequestReceipt execute() {
     open();
     if (!context.caller().inBusinessUnit()) {
-      throw refused(Reason.authority("Only the business unit can request or chase returns."));
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can request or chase returns."));
     }
     return command instanceof ReturnRequestCommand.RequestReturns request
         ? request(request)
@@ -83,7 +83,7 @@ final class ReturnRequestHandler {
             || request.dueBy().isPresent()
             || !request.deadlines().isEmpty();
     if (fresh.isEmpty() && (alreadyAsked.isEmpty() || (requestStep.isEmpty() && !amends))) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("agencies", "Select at least one agency that has not been asked."));
     }
     List<JournalEvent> events = new ArrayList<>();
@@ -95,7 +95,7 @@ final class ReturnRequestHandler {
     if (requestStep.isPresent()) {
       complete(requestStep.get(), request.answers());
     } else if (!request.answers().isEmpty()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.input("answers", "This request completes no step, so it takes no answers."));
     }
     amend(request, agencies.isEmpty() ? owing() : agencies);
@@ -114,7 +114,7 @@ final class ReturnRequestHandler {
         .findFirst()
         .ifPresent(
             agency -> {
-              throw refused(
+              throw RollbackException.refused(
                   Reason.input(
                       "agencies", "Select each agency that you have given a contact for."));
             });
@@ -224,7 +224,8 @@ final class ReturnRequestHandler {
   private RequestReceipt chase(ReturnRequestCommand.ChaseReturns chase) {
     step();
     if (chase.agencies().isEmpty() || !outstanding().containsAll(chase.agencies())) {
-      throw refused(Reason.integrity("agencies", "Select an agency whose return is outstanding."));
+      throw RollbackException.refused(
+          Reason.integrity("agencies", "Select an agency whose return is outstanding."));
     }
     requireListed(chase.agencies(), chase.newContacts().keySet().stream(), Set.of());
     enrolContacts();
@@ -236,9 +237,8 @@ final class ReturnRequestHandler {
             .map(RequestReceipt.Delivery::agency)
             .collect(Collectors.toSet());
     if (chased.isEmpty()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              receipt.deliveries().stream().map(ReturnRequestHandler::noAddress).toList()));
+      throw RollbackException.refused(
+          receipt.deliveries().stream().map(ReturnRequestHandler::noAddress).toList());
     }
     append(
         List.of(
@@ -282,14 +282,14 @@ final class ReturnRequestHandler {
   }
 
   private RequestContext.OpenedCase open() {
-    return new CaseCommandHandler(context).find(reference);
+    return context.openCase(reference);
   }
 
   private ReviewStatus review() {
     return open()
         .assessment()
         .review(command.review())
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("review")));
+        .orElseThrow(() -> RollbackException.notFound("review"));
   }
 
   private StepStatus step() {
@@ -298,9 +298,12 @@ final class ReturnRequestHandler {
             .step(command.step())
             .filter(found -> found.step().owner() instanceof Owner.ByAgency)
             .orElseThrow(
-                () -> refused(Reason.input("step", "Select a step that agencies answer.")));
+                () ->
+                    RollbackException.refused(
+                        Reason.input("step", "Select a step that agencies answer.")));
     if (step.state() == StepStatus.State.NOT_ASKED) {
-      throw refused(Reason.integrity("step", "These returns are not needed in this case."));
+      throw RollbackException.refused(
+          Reason.integrity("step", "These returns are not needed in this case."));
     }
     return step;
   }
@@ -315,9 +318,5 @@ final class ReturnRequestHandler {
     Set<String> agencies = new TreeSet<>(step.agencies());
     agencies.removeAll(step.byAgency().keySet());
     return agencies;
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

@@ -40,7 +40,7 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
             new CommandRunner.Written<>(
                 Optional.of(new ReturnRequestHandler(context, reference, command).execute()),
                 reference),
-        where -> new Outcome.Done<>(Optional.empty()));
+        where -> Optional.of(Optional.empty()));
   }
 
   /**

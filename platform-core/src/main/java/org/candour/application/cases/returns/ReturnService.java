@@ -144,7 +144,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
           ReturnCommandHandler.of(context, locator).execute(command);
           return new CommandRunner.Written<>(locator, reference);
         },
-        where -> new Outcome.Done<>(locator));
+        where -> Optional.of(locator));
   }
 
   private static ReturnLocator at(String reference, ReturnCommand command) {

@@ -18,6 +18,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
@@ -126,8 +127,9 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<String> requestMessage(ReturnLocator locator) {
-    return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(opened.journal().entries())
+        .asOf(request.now())
+        .active()
         .filter(
             known ->
                 known.event() instanceof AgenciesAsked agenciesAsked
@@ -180,8 +182,9 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<KnownEntry> last(ReturnLocator locator) {
-    return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(opened.journal().entries())
+        .asOf(request.now())
+        .active()
         .filter(known -> known.event() instanceof StepDone stepDone && isOf(stepDone, locator))
         .reduce((first, last) -> last);
   }

@@ -1,6 +1,7 @@
 package org.candour.application.common.command;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.domain.rule.Reason;
 
 /** The result of a command. Commands are atomic. */
@@ -23,4 +24,9 @@ public sealed interface Outcome<T> {
 
   /** The idempotency key was already used for a different request. */
   record KeyReused<T>() implements Outcome<T> {}
+
+  /** Returns success with the result, or not found if there is none. */
+  static <T> Outcome<T> of(Optional<T> result, String target) {
+    return result.isPresent() ? new Done<>(result.get()) : new NotFound<>(target);
+  }
 }

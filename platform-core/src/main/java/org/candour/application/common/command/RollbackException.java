@@ -1,6 +1,8 @@
 package org.candour.application.common.command;
 
+import java.util.List;
 import java.util.Optional;
+import org.candour.domain.rule.Reason;
 
 /** Rolls back the transaction and carries the outcome out to the caller. */
 public final class RollbackException extends RuntimeException {
@@ -16,6 +18,18 @@ public final class RollbackException extends RuntimeException {
     super("Transaction rolled back", null, false, false);
     this.outcome = Optional.of(outcome);
     this.about = about;
+  }
+
+  public static RollbackException refused(Reason reason) {
+    return refused(List.of(reason));
+  }
+
+  public static RollbackException refused(List<Reason> reasons) {
+    return new RollbackException(new Outcome.Refused<>(reasons));
+  }
+
+  public static RollbackException notFound(String target) {
+    return new RollbackException(new Outcome.NotFound<>(target));
   }
 
   /** Returns a copy linked to a case or meeting, as the refusal log names it. */

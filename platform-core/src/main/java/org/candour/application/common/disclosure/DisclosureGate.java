@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.request.CaseLoader;
@@ -158,18 +157,16 @@ public record DisclosureGate(CommandContext context) {
                           + more)
                   .withRemedy(REMEDY));
         });
-    return new RollbackException(new Outcome.Refused<>(List.copyOf(reasons)));
+    return RollbackException.refused(List.copyOf(reasons));
   }
 
   /** Returns the entry that confirms matches, to follow the given one. */
   JournalEntry confirmation(
       JournalEntry last, Map<SharedPassage, List<Hit>> matches, String reason) {
     if (TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.input("matchReason", "The reason must be 20,000 characters or fewer.")
-                      .withRemedy(REMEDY))));
+      throw RollbackException.refused(
+          Reason.input("matchReason", "The reason must be 20,000 characters or fewer.")
+              .withRemedy(REMEDY));
     }
     JournalEvent event =
         new DisclosureEvent.MatchesConfirmed(

@@ -26,6 +26,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.retention.MeetingRecords;
 
@@ -119,7 +120,7 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
             .findFirst(),
         record.orElseGet(
             () -> task.body().isEmpty() ? "Recurring tasks" : request.bodyName(task.body())),
-        request.data().names().getOrDefault(entry.metadata().by().person().value(), "the service"),
+        PersonNames.nameOf(request.data().names(), entry.metadata().by().person(), "the service"),
         LondonTime.dayOf(entry.metadata().recorded()),
         request.tx().cases().byId(request.partnership(), task.caseId()).orElseThrow().reference(),
         entry
@@ -155,11 +156,11 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
                   .findFirst()
                   .orElseThrow(
                       () ->
-                          refusal(
+                          RollbackException.refused(
                               Reason.integrity(
                                   "item", "That text no longer needs to be checked.")));
           if (command.reason().isBlank()) {
-            throw refusal(Reason.input("reason", "Enter why it can be shared."));
+            throw RollbackException.refused(Reason.input("reason", "Enter why it can be shared."));
           }
           List<JournalEntry> journal = open.texts().journal();
           JournalEntry entry =
@@ -173,10 +174,6 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
               .remove(context.partnership(), open.view().task());
           return new CommandRunner.Written<>(command.item(), "confirmed");
         },
-        where -> new Outcome.Done<>(command.item()));
-  }
-
-  private static RollbackException refusal(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+        where -> Optional.of(command.item()));
   }
 }

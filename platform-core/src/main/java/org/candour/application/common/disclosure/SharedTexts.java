@@ -1,6 +1,5 @@
 package org.candour.application.common.disclosure;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +36,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -272,8 +272,8 @@ public record SharedTexts(
                 .flatMap(finding -> filing(finding).stream())
                 .map(JournalEntry::sequence)
                 .collect(Collectors.toSet());
-    return KnownEntry.upTo(Instant.MAX, journal).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(journal)
+        .active()
         .map(KnownEntry::entry)
         .filter(entry -> !isReworded(entry))
         .filter(

@@ -16,6 +16,7 @@ import org.candour.document.table.Cell;
 import org.candour.document.table.Row;
 import org.candour.document.table.Sheet;
 import org.candour.document.table.TableFile;
+import org.candour.domain.rule.Plural;
 
 /** Works out what importing a file would do, accounting for every row. It saves nothing. */
 public final class TableImporter<T> {
@@ -197,7 +198,7 @@ public final class TableImporter<T> {
     return errors.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            (errors.size() == 1 ? "Column " : "Columns ")
+            Plural.choose(errors.size(), "Column ", "Columns ")
                 + String.join(", ", errors)
                 + ": The formula has no result. Type what it should say, or open the file in your"
                 + " spreadsheet program and save it there.");

@@ -2,9 +2,7 @@ package org.candour.application.common.journal;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
@@ -35,7 +33,7 @@ public final class RollingUpgrade {
           Reason.integrity(
                   "upgrade", "This cannot be recorded while the service is being upgraded.")
               .withRemedy("Try again in a few minutes.");
-      throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+      throw RollbackException.refused(reason);
     }
   }
 

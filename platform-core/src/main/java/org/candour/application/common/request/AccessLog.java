@@ -13,6 +13,7 @@ import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonNames;
 
 /**
  * Writes and reads the access log, for cases and for partnership-wide data.
@@ -167,7 +168,7 @@ public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
                 r ->
                     new ListRows.AccessLogRow(
                         r.at(),
-                        names.getOrDefault(r.person().value(), UNKNOWN_USER),
+                        PersonNames.nameOf(names, r.person(), UNKNOWN_USER),
                         r.capacity(),
                         r.kind(),
                         r.part(),

@@ -8,6 +8,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -104,7 +105,7 @@ public record Caller(
             f ->
                 new Caller(
                     user,
-                    data.names().getOrDefault(user.person().value(), user.person().value()),
+                    PersonNames.nameOf(data.names(), user.person()),
                     CapacityFormatter.all(held, f),
                     authority.appointments().agenciesOf(user.person(), authority.day()),
                     authority.isBusinessUnit(user.person()),
@@ -129,5 +130,65 @@ public record Caller(
 
   public boolean canManageCalendar() {
     return inBusinessUnit();
+  }
+
+  /** Whether the user runs cases: their requests, family, reviewers, actions and documents. */
+  public boolean canManageCases() {
+    return inBusinessUnit;
+  }
+
+  /** The same, unless the partnership is closed. */
+  public boolean canChangeCases() {
+    return canManageCases() && !closed;
+  }
+
+  /** Whether the user may record something on behalf of another person or agency. */
+  public boolean canActForOthers() {
+    return inBusinessUnit;
+  }
+
+  public boolean canSeeNamesInLists() {
+    return inBusinessUnit;
+  }
+
+  public boolean canManageMeetings() {
+    return inBusinessUnit;
+  }
+
+  public boolean canBookMeetings() {
+    return canManageMeetings() && !closed;
+  }
+
+  public boolean canManageAccounts() {
+    return inBusinessUnit;
+  }
+
+  public boolean canEditPolicy() {
+    return inBusinessUnit;
+  }
+
+  /** Whether the user may read policy drafts and their effect on cases. */
+  public boolean canReadDrafts() {
+    return inBusinessUnit || scrutineer;
+  }
+
+  /**
+   * Whether the user looks after the letterhead, public page, email, integrations and practice
+   * area.
+   */
+  public boolean canManageSettings() {
+    return inBusinessUnit;
+  }
+
+  public boolean canManageHistory() {
+    return inBusinessUnit;
+  }
+
+  public boolean canErase() {
+    return inBusinessUnit;
+  }
+
+  public boolean canActFor(String agency) {
+    return canActForOthers() || agencies.contains(agency);
   }
 }

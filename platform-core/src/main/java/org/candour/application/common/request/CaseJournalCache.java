@@ -23,21 +23,22 @@ import org.candour.proof.ByteString;
  * are in the {@link AssessmentCache}.
  */
 final class CaseJournalCache {
-  private final BoundedCache<PartnershipData.Journal> kept = SharedJournalCache.storage();
+  private final BoundedCache<PartnershipData.StoredJournal> kept = SharedJournalCache.storage();
   private final SharedJournalCache byLastEntry = new SharedJournalCache(kept);
 
   /** Returns a case's journal, without personal values, at least as recent as the given row. */
-  PartnershipData.Journal load(PartnershipId partnership, CaseRow row, JournalRepository journals) {
+  PartnershipData.StoredJournal load(
+      PartnershipId partnership, CaseRow row, JournalRepository journals) {
     return current(partnership, row).orElseGet(() -> load(partnership, row.id(), journals));
   }
 
   /** The same without a row, which always takes a query. */
-  PartnershipData.Journal load(
+  PartnershipData.StoredJournal load(
       PartnershipId partnership, String caseId, JournalRepository journals) {
     return byLastEntry.load(partnership, JournalSubject.ofCase(caseId), caseId, journals);
   }
 
-  private Optional<PartnershipData.Journal> current(PartnershipId partnership, CaseRow row) {
+  private Optional<PartnershipData.StoredJournal> current(PartnershipId partnership, CaseRow row) {
     return kept.get(new JournalKey(partnership, row.id()))
         .filter(known -> JournalWriter.tag(known.head()).equals(row.tag()));
   }
@@ -46,9 +47,9 @@ final class CaseJournalCache {
    * The same for several cases, by id, with one query for those that are not cached. A list does
    * not displace the cases that users have opened.
    */
-  Map<String, PartnershipData.Journal> loadAll(
+  Map<String, PartnershipData.StoredJournal> loadAll(
       PartnershipId partnership, List<CaseRow> rows, JournalRepository journals) {
-    Map<String, PartnershipData.Journal> all = new HashMap<>();
+    Map<String, PartnershipData.StoredJournal> all = new HashMap<>();
     for (CaseRow row : rows) {
       current(partnership, row).ifPresent(known -> all.put(row.id(), known));
     }
@@ -58,8 +59,8 @@ final class CaseJournalCache {
         .collect(Collectors.groupingBy(StoredEntry::subject))
         .forEach(
             (id, entries) -> {
-              PartnershipData.Journal read =
-                  new PartnershipData.Journal(
+              PartnershipData.StoredJournal read =
+                  new PartnershipData.StoredJournal(
                       JournalReader.withCommitments(JournalSubject.ofCase(id), entries),
                       entries.get(entries.size() - 1).hash());
               kept.putIfRoom(new JournalKey(partnership, id), read);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.JournalWriter;
-import org.candour.application.common.request.PartnershipData.Journal;
+import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
@@ -63,7 +63,7 @@ public final class CaseLoader {
             row.id(), id -> loaded(id, cache.load(partnership, row, tx.journals()), now));
   }
 
-  private LoadedCase loaded(String id, Journal sealed, Instant now) {
+  private LoadedCase loaded(String id, StoredJournal sealed, Instant now) {
     List<StoredValue> values = tx.journals().values(partnership, id);
     AssessedCase shared =
         assessments.get(
@@ -76,7 +76,7 @@ public final class CaseLoader {
   /**
    * Returns the assessment already calculated for exactly this journal in this transaction, if any.
    */
-  public Optional<Assessment> cachedAssessment(String caseId, Journal journal) {
+  public Optional<Assessment> cachedAssessment(String caseId, StoredJournal journal) {
     return Optional.ofNullable(cases.get(caseId))
         .filter(loaded -> loaded.journal().head().equals(journal.head()))
         .map(LoadedCase::assessment);
@@ -110,7 +110,7 @@ public final class CaseLoader {
     List<StoredValue> values = new ArrayList<>(before.values());
     values.addAll(stored.values());
     // a new entry may repeat the commitment to an earlier value
-    Journal journal =
+    StoredJournal journal =
         before.journal().plus(JournalReader.withPersonalValues(sealed, values), stored.head());
     LoadedCase after =
         new LoadedCase(assessments.get(key, inputs(stored.head(), values), journal::entries), now);
@@ -203,11 +203,11 @@ public final class CaseLoader {
   }
 
   private List<StoredCase> loadCachedBatch(List<CaseRow> rows) {
-    Map<String, Journal> journals = cache.loadAll(partnership, rows, tx.journals());
+    Map<String, StoredJournal> journals = cache.loadAll(partnership, rows, tx.journals());
     Map<String, List<StoredValue>> valuesByCase = valuesOf(rows);
     List<StoredCase> batch = new ArrayList<>();
     for (CaseRow row : rows) {
-      Journal sealed = journals.getOrDefault(row.id(), Journal.empty());
+      StoredJournal sealed = journals.getOrDefault(row.id(), StoredJournal.empty());
       List<StoredValue> values = valuesByCase.getOrDefault(row.id(), List.of());
       AssessedCase shared =
           assessments.getListed(

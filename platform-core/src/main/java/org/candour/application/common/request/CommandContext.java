@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.common.command.Command;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.Store;
@@ -104,17 +103,15 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
   /** Refuses a person with no name in the partnership, because the journal stores only ids. */
   public void requireKnownPerson(PersonId person) {
     if (!data().names().containsKey(person.value())) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.integrity("person", "No person in this partnership has that ID.")
-                      .withRemedy("Check the ID, or ask the business unit to add them first."))));
+      throw RollbackException.refused(
+          Reason.integrity("person", "No person in this partnership has that ID.")
+              .withRemedy("Check the ID, or ask the business unit to add them first."));
     }
   }
 
   public static List<JournalEntry> requireAccepted(Ruling ruling) {
     if (ruling instanceof Ruling.Refused refused) {
-      throw new RollbackException(new Outcome.Refused<>(refused.reasons()));
+      throw RollbackException.refused(refused.reasons());
     }
     return ((Ruling.Admitted) ruling).entries();
   }
@@ -131,5 +128,18 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
     return command.requiresVersionCheck()
         && options.seen().isPresent()
         && !options.seen().get().equals(JournalWriter.tag(head).hex());
+  }
+
+  /** Loads a case. Rolls back if the caller has no access or has not made its declarations. */
+  public RequestContext.OpenedCase openCase(String reference) {
+    return requireDeclarations(
+        request.open(reference).orElseThrow(() -> RollbackException.notFound("case")));
+  }
+
+  public static RequestContext.OpenedCase requireDeclarations(RequestContext.OpenedCase opened) {
+    if (!opened.undeclared().isEmpty()) {
+      throw RollbackException.refused(opened.blockingReasons());
+    }
+    return opened;
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.common.command.AgendaCommand;
@@ -65,14 +66,74 @@ public final class CommandRunner {
   }
 
   /** A command's result, with the key by which it can be loaded again. */
-  public record Written<T>(T result, String where) {}
+  public record Written<T>(T result, String key) {}
 
   /** Reloads the result of an earlier request that used the same idempotency key. */
   @FunctionalInterface
   public interface Replay<T> {
-    Outcome<T> show(String where);
+    Optional<T> reload(String key);
   }
 
+  /**
+   * Executes a command on a case that the user has access to, and has made its declarations for.
+   *
+   * @param reload loads the result again for a repeated request
+   */
+  public <T> Outcome<T> onCase(
+      TenantUser user,
+      String reference,
+      Command command,
+      CommandOptions options,
+      BiFunction<CommandContext, RequestContext.OpenedCase, T> work,
+      Supplier<Optional<T>> reload) {
+    Work<T> inCase =
+        context -> {
+          RequestContext.OpenedCase opened = context.openCase(reference);
+          return new Written<>(work.apply(context, opened), opened.row().reference());
+        };
+    return write(user, command, options, Optional.of(reference), inCase, key -> reload.get());
+  }
+
+  /** Executes a command on a meeting. The work checks the user's access to it. */
+  public <T> Outcome<T> onMeeting(
+      TenantUser user,
+      String body,
+      String meeting,
+      Command command,
+      CommandOptions options,
+      Function<CommandContext, T> work,
+      Supplier<Optional<T>> reload) {
+    return write(
+        user,
+        command,
+        options,
+        Optional.of(body + "/" + meeting),
+        context -> new Written<>(work.apply(context), meeting),
+        key -> reload.get());
+  }
+
+  /**
+   * Executes a command that concerns no case or meeting.
+   *
+   * @param topic is stored with the idempotency key, so that an erasure can find it
+   */
+  public <T> Outcome<T> onPartnership(
+      TenantUser user,
+      String topic,
+      Command command,
+      CommandOptions options,
+      Function<CommandContext, T> work,
+      Supplier<Optional<T>> reload) {
+    return write(
+        user,
+        command,
+        options,
+        Optional.empty(),
+        context -> new Written<>(work.apply(context), topic),
+        key -> reload.get());
+  }
+
+  /** The general form, for a command that creates its subject or has its own rule of access. */
   public <T> Outcome<T> write(
       TenantUser user,
       Command command,
@@ -186,7 +247,7 @@ public final class CommandRunner {
         .flatMap(
             data ->
                 Caller.of(user, data, now).map(caller -> new RequestContext(caller, data, tx, now)))
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("partnership")));
+        .orElseThrow(() -> RollbackException.notFound("partnership"));
   }
 
   private Optional<PartnershipData> data(PartnershipId partnership, Store.Tx tx, Instant now) {
@@ -197,7 +258,7 @@ public final class CommandRunner {
 
   private static <T> Outcome<T> repeated(StoredReply before, ByteString hash, Replay<T> replay) {
     return before.requestHash().equals(hash)
-        ? replay.show(before.body().utf8())
+        ? Outcome.of(replay.reload(before.body().utf8()), "record")
         : new Outcome.KeyReused<>();
   }
 
@@ -215,7 +276,7 @@ public final class CommandRunner {
       RequestContext request) {
     PartnershipData data = request.data();
     if (data.closed() && !ClosedPartnershipPolicy.allows(command, user.partnership(), data)) {
-      throw new RollbackException(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
+      throw RollbackException.refused(Caller.CLOSED);
     }
     Written<T> written = execute(request, options, subject, work);
     options
@@ -228,7 +289,7 @@ public final class CommandRunner {
                     key,
                     request.tx(),
                     hash(command, options, subject),
-                    written.where(),
+                    written.key(),
                     request.now()));
     return new Outcome.Done<>(written.result());
   }

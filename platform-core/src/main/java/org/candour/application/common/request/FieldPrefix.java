@@ -16,9 +16,8 @@ public final class FieldPrefix {
     } catch (RollbackException rollback) {
       Outcome<T> outcome = rollback.outcome();
       if (outcome instanceof Outcome.Refused<T> refused) {
-        throw new RollbackException(
-            new Outcome.Refused<>(
-                refused.reasons().stream().map(reason -> prefixed(prefix, reason)).toList()));
+        throw RollbackException.refused(
+            refused.reasons().stream().map(reason -> prefixed(prefix, reason)).toList());
       }
       throw rollback;
     }

@@ -2,7 +2,7 @@ package org.candour.application.common.request;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.common.request.PartnershipData.Journal;
+import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.store.StoredValue;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -20,8 +20,8 @@ public final class LoadedCase {
     this.assessment = shared.at(now);
   }
 
-  public Journal journal() {
-    return new Journal(caseFile().journal(), shared.inputs().head());
+  public StoredJournal journal() {
+    return new StoredJournal(caseFile().journal(), shared.inputs().head());
   }
 
   public CaseFile caseFile() {

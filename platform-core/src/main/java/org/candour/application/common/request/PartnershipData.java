@@ -183,22 +183,22 @@ public final class PartnershipData {
   }
 
   /** A journal with the hash at the head of its chain. */
-  public record Journal(List<JournalEntry> entries, ByteString head) {
+  public record StoredJournal(List<JournalEntry> entries, ByteString head) {
     /** Returns the empty journal of a new subject. */
-    public static Journal empty() {
-      return new Journal(List.of(), ByteString.of(HashChain.start()));
+    public static StoredJournal empty() {
+      return new StoredJournal(List.of(), ByteString.of(HashChain.start()));
     }
 
-    Journal plus(List<JournalEntry> more, ByteString newHead) {
-      return new Journal(Stream.concat(entries.stream(), more.stream()).toList(), newHead);
+    StoredJournal plus(List<JournalEntry> more, ByteString newHead) {
+      return new StoredJournal(Stream.concat(entries.stream(), more.stream()).toList(), newHead);
     }
   }
 
-  public Journal journal(JournalSubject subject, String id) {
+  public StoredJournal journal(JournalSubject subject, String id) {
     if (subject.kind() == JournalSubject.Kind.CASE) {
       return uncached(subject, id);
     }
-    Journal sealed =
+    StoredJournal sealed =
         referenceDataCache.sharedJournals().load(partnershipId, subject, id, tx.journals());
     return sealed.entries().isEmpty() ? sealed : withPersonalValues(sealed, id);
   }
@@ -213,28 +213,28 @@ public final class PartnershipData {
         List.of());
   }
 
-  private Journal uncached(JournalSubject subject, String id) {
+  private StoredJournal uncached(JournalSubject subject, String id) {
     List<StoredEntry> stored = tx.journals().of(partnershipId, id);
     if (stored.isEmpty()) {
-      return Journal.empty();
+      return StoredJournal.empty();
     }
     List<StoredValue> values = tx.journals().values(partnershipId, id);
     ByteString head = stored.get(stored.size() - 1).hash();
-    return new Journal(JournalReader.read(subject, stored, values), head);
+    return new StoredJournal(JournalReader.read(subject, stored, values), head);
   }
 
-  private Journal withPersonalValues(Journal sealed, String id) {
-    return new Journal(
+  private StoredJournal withPersonalValues(StoredJournal sealed, String id) {
+    return new StoredJournal(
         JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(partnershipId, id)),
         sealed.head());
   }
 
   /** Returns the engine's input for the partnership's people. */
-  public PeopleFile peopleFile(JournalSubject subject, Journal journal, boolean founding) {
+  public PeopleFile peopleFile(JournalSubject subject, StoredJournal journal, boolean founding) {
     return new PeopleFile(subject, journal.entries(), history, calendar, founding);
   }
 
-  public CaseFile asCaseFile(String caseId, Journal journal) {
+  public CaseFile asCaseFile(String caseId, StoredJournal journal) {
     return asCaseFile(caseId, journal.entries());
   }
 
@@ -294,7 +294,7 @@ public final class PartnershipData {
    * meeting are loaded.
    */
   public BodyFile bodyFile(
-      String body, Journal journal, Optional<String> meeting, java.time.Instant now) {
+      String body, StoredJournal journal, Optional<String> meeting, java.time.Instant now) {
     Map<String, BodyFile.CaseSummary> cases = new HashMap<>();
     for (JournalEntry entry : journal.entries()) {
       if (entry.event() instanceof ItemListed listed

@@ -134,7 +134,7 @@ public class ReferenceDataCache {
 
   /** An appointment has no row until its invitee accepts, so these come from the journal. */
   private List<Appointment> reservedAppointments(PartnershipId partnership, Store.Tx tx) {
-    PartnershipData.Journal sealed =
+    PartnershipData.StoredJournal sealed =
         sharedJournals.load(
             partnership,
             JournalSubject.ofPartnership(partnership.value()),

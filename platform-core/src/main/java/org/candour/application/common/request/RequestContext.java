@@ -56,7 +56,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   /** A case that the caller has access to, in its current state. */
   public record OpenedCase(
       CaseRow row,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       CaseFile caseFile,
       Assessment assessment,
       AccessDecision access,

@@ -42,7 +42,7 @@ public record ServiceEntries(
   public void append(
       JournalSubject subject,
       String id,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       List<JournalEvent> events) {
     List<JournalEntry> before = journal.entries();
     Instant last = before.isEmpty() ? now : before.get(before.size() - 1).metadata().recorded();
@@ -72,7 +72,7 @@ public record ServiceEntries(
   }
 
   /** Rebuilds a case's projections. */
-  public void reproject(String id, PartnershipData.Journal left) {
+  public void reproject(String id, PartnershipData.StoredJournal left) {
     CaseFile caseFile = data.asCaseFile(id, left);
     Assessment after = Engine.assess(caseFile, now, now);
     new JournalWriter(partnership, tx, now)

@@ -19,31 +19,31 @@ import org.candour.domain.tenancy.PartnershipId;
 final class SharedJournalCache {
   private static final int MIN_MEGABYTES = 36;
 
-  private final BoundedCache<PartnershipData.Journal> kept;
+  private final BoundedCache<PartnershipData.StoredJournal> kept;
 
   SharedJournalCache() {
     this(storage());
   }
 
-  SharedJournalCache(BoundedCache<PartnershipData.Journal> kept) {
+  SharedJournalCache(BoundedCache<PartnershipData.StoredJournal> kept) {
     this.kept = kept;
   }
 
   /** Creates room for journals, sized for this JVM's heap. */
-  static BoundedCache<PartnershipData.Journal> storage() {
+  static BoundedCache<PartnershipData.StoredJournal> storage() {
     return storage(BoundedCache.shareOfHeap(MIN_MEGABYTES));
   }
 
-  static BoundedCache<PartnershipData.Journal> storage(long maxBytes) {
+  static BoundedCache<PartnershipData.StoredJournal> storage(long maxBytes) {
     return new BoundedCache<>(
         Caffeine.newBuilder(), maxBytes, journal -> CaseSize.ENTRY * journal.entries().size());
   }
 
   /** Returns a journal as this transaction sees it, without personal values. */
-  PartnershipData.Journal load(
+  PartnershipData.StoredJournal load(
       PartnershipId partnership, JournalSubject subject, String id, JournalRepository journals) {
     JournalKey key = new JournalKey(partnership, id);
-    Optional<PartnershipData.Journal> known = kept.get(key);
+    Optional<PartnershipData.StoredJournal> known = kept.get(key);
     if (known.isPresent()) {
       List<StoredEntry> fromLast =
           journals.after(partnership, id, known.get().entries().size() - 1L);
@@ -51,18 +51,19 @@ final class SharedJournalCache {
         return extend(key, subject, known.get(), fromLast.subList(1, fromLast.size()));
       }
     }
-    return extend(key, subject, PartnershipData.Journal.empty(), journals.of(partnership, id));
+    return extend(
+        key, subject, PartnershipData.StoredJournal.empty(), journals.of(partnership, id));
   }
 
-  private PartnershipData.Journal extend(
+  private PartnershipData.StoredJournal extend(
       JournalKey key,
       JournalSubject subject,
-      PartnershipData.Journal known,
+      PartnershipData.StoredJournal known,
       List<StoredEntry> more) {
     if (more.isEmpty()) {
       return known;
     }
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         known.plus(JournalReader.withCommitments(subject, more), more.get(more.size() - 1).hash());
     kept.put(key, journal);
     return journal;

@@ -1,6 +1,5 @@
 package org.candour.application.meetings.agenda;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
 /** Puts a case or matter on a body's next agenda, in the transaction that changed the case. */
@@ -113,8 +112,8 @@ public record AgendaRaiser(CommandContext context) {
 
   private static long completions(
       AgendaItem.Listing listing, Set<String> reviews, List<JournalEntry> journal) {
-    return KnownEntry.upTo(Instant.MAX, journal).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(journal)
+        .active()
         .flatMap(entry -> completion(entry.event()).stream())
         .filter(done -> reviews.contains(done.review()) && done.step().equals(listing.step()))
         .filter(done -> listing.outcome().isEmpty() || listing.outcome().equals(done.outcome()))
@@ -143,7 +142,8 @@ public record AgendaRaiser(CommandContext context) {
    */
   private void raise(String body, String caseId, String title, Optional<String> standing) {
     String subject = Ids.ofBody(body);
-    PartnershipData.Journal journal = context.data().journal(JournalSubject.ofBody(body), subject);
+    PartnershipData.StoredJournal journal =
+        context.data().journal(JournalSubject.ofBody(body), subject);
     BodyFile bodyFile = context.data().bodyFile(body, journal, Optional.empty(), context.now());
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
     boolean pending =

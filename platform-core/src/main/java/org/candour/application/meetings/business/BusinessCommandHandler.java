@@ -1,7 +1,6 @@
 package org.candour.application.meetings.business;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +10,6 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.matters.MeetingActionsMatter;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.BusinessCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -46,7 +44,7 @@ import org.candour.engine.validation.KnownEntry;
 
 /** Handles a command on one meeting's business, as the caller sees it. */
 record BusinessCommandHandler(
-    CommandContext context, BusinessView view, PartnershipData.Journal journal) {
+    CommandContext context, BusinessView view, PartnershipData.StoredJournal journal) {
 
   void execute(BusinessCommand command) {
     if (command instanceof BusinessCommand.CloseItem close) {
@@ -160,7 +158,7 @@ record BusinessCommandHandler(
     CaseRow matter =
         new MeetingActionsMatter(context)
             .of(view.meeting().body(), view.meeting().startsAt().day().getYear());
-    PartnershipData.Journal before =
+    PartnershipData.StoredJournal before =
         context.data().journal(JournalSubject.ofCase(matter.id()), matter.id());
     Set<String> actions =
         new CaseCommandHandler(context)
@@ -277,6 +275,6 @@ record BusinessCommandHandler(
   }
 
   static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    return RollbackException.refused(reason);
   }
 }

@@ -25,6 +25,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
 
@@ -107,7 +108,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
                       agency.id(),
                       agency.name(),
                       Optional.of(person),
-                      request.data().names().getOrDefault(person.value(), person.value())))
+                      PersonNames.nameOf(request.data().names(), person)))
           .sorted(Comparator.comparing(ActionOwner::name, NameComparator.UK))
           .forEach(owners::add);
     }
@@ -136,7 +137,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
           return new CommandRunner.Written<>(
               UpcomingBusiness.of(context.request(), body).orElseThrow(), body);
         },
-        where -> replay(upcoming(user, body)));
+        where -> upcoming(user, body));
   }
 
   /** Executes any command but those that publish. */
@@ -175,7 +176,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
         Optional.of(body + "/" + meeting),
         context -> {
           BusinessViewBuilder views = new BusinessViewBuilder(context.request());
-          PartnershipData.Journal journal =
+          PartnershipData.StoredJournal journal =
               context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
           BusinessView view =
               views.of(body, meeting, journal).orElseThrow(BusinessService::notFound);
@@ -185,15 +186,10 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
           handler.accept(context, view);
           return new CommandRunner.Written<>(views.of(body, meeting).orElseThrow(), meeting);
         },
-        where -> replay(view(user, body, meeting)));
-  }
-
-  private static <T> Outcome<T> replay(Optional<T> view) {
-    return view.<Outcome<T>>map(Outcome.Done::new)
-        .orElseGet(() -> new Outcome.NotFound<>("meeting"));
+        where -> view(user, body, meeting));
   }
 
   private static RollbackException notFound() {
-    return new RollbackException(new Outcome.NotFound<>("meeting"));
+    return RollbackException.notFound("meeting");
   }
 }

@@ -11,6 +11,7 @@ import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.quorum.vote.CountedVote;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
@@ -128,7 +129,7 @@ public record BusinessView(
   }
 
   public String name(PersonId person) {
-    return names.getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(names, person);
   }
 
   /** Says in which part of the meeting an item is taken; empty if the body has no public part. */

@@ -11,6 +11,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
@@ -33,7 +34,7 @@ public record BusinessViewBuilder(RequestContext request) {
     return of(body, meeting, request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)));
   }
 
-  Optional<BusinessView> of(String body, String meeting, PartnershipData.Journal journal) {
+  Optional<BusinessView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
     if (!reads(body)) {
       return Optional.empty();
     }
@@ -120,12 +121,7 @@ public record BusinessViewBuilder(RequestContext request) {
                         + action
                             .person()
                             .map(
-                                person ->
-                                    ", "
-                                        + request
-                                            .data()
-                                            .names()
-                                            .getOrDefault(person.value(), person.value()))
+                                person -> ", " + PersonNames.nameOf(request.data().names(), person))
                             .orElse(""),
                     action.by(),
                     action.state().displayText()));

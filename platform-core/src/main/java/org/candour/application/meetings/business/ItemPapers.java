@@ -2,7 +2,6 @@ package org.candour.application.meetings.business;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -28,7 +27,7 @@ public record ItemPapers(RequestContext request, String body, String meeting, St
   /** Rolls back the command if the paper may not be attached. */
   public void validate(CommandContext context, PaperAttached paper) {
     requireItem();
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     CommandContext.requireAccepted(
         Engine.validate(
@@ -44,7 +43,7 @@ public record ItemPapers(RequestContext request, String body, String meeting, St
 
   private void requireItem() {
     if (entries().isEmpty()) {
-      throw new RollbackException(new Outcome.NotFound<>("meeting"));
+      throw RollbackException.notFound("meeting");
     }
   }
 }

@@ -9,6 +9,7 @@ import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -37,8 +38,7 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
     }
     if (exempt > 0) {
       lines.add(
-          "The public are excluded for "
-              + (exempt == 1 ? "1 exempt item." : exempt + " exempt items."));
+          "The public are excluded for " + Plural.count(exempt, "exempt item.", "exempt items."));
     } else if (items.isEmpty()) {
       lines.add("The agenda has not been set yet.");
     }

@@ -53,12 +53,8 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     }
   }
 
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
-  }
-
   private static RollbackException notFound() {
-    return new RollbackException(new Outcome.NotFound<>("minutes"));
+    return RollbackException.notFound("minutes");
   }
 
   /**
@@ -75,14 +71,14 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
         view.part(writeMinutes.part())
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity("part", "That section is not in these minutes.")
                             .withRemedy("Select a section of the minutes.")));
     new Field("text", "Notes", Optional.empty(), FieldKind.NARRATIVE, List.of(), true)
         .validate(new Value.Text(writeMinutes.text()))
         .ifPresent(
             error -> {
-              throw refused(error);
+              throw RollbackException.refused(error);
             });
     refuseIfCaseErased(part.id());
     if (!part.versionTag().equals(writeMinutes.seen())) {
@@ -114,7 +110,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
           && RetentionStatus.ended(
                   context.data().cases().load(item.caseId(), context.now()).journal().entries())
               .isPresent()) {
-        throw refused(
+        throw RollbackException.refused(
             Reason.integrity(
                 "part", "This case has been erased, so you cannot add notes about it."));
       }
@@ -131,7 +127,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
             .or(() -> MinutesViewBuilder.chairs(generator, context.now()).stream().findFirst())
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity(
                                 "chair", "There is no chair or member to confirm these minutes.")
                             .withRemedy("Record the attendance and the chair first.")));
@@ -166,7 +162,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
         views().of(Optional.empty()).filter(view -> view.confirms() && !view.readEnough());
     if (unread.isPresent()) {
       List<String> undeclared = unread.get().undeclared();
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("minutes", "You cannot confirm minutes that you cannot read in full.")
               .withRemedy(
                   undeclared.isEmpty()

@@ -24,6 +24,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
@@ -61,10 +62,10 @@ record MinutesGenerator(
 
   static Optional<MinutesGenerator> of(
       RequestContext request, String body, String meeting, Optional<Instant> knownAt) {
-    PartnershipData.Journal whole =
+    PartnershipData.StoredJournal whole =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
-    PartnershipData.Journal known =
-        new PartnershipData.Journal(
+    PartnershipData.StoredJournal known =
+        new PartnershipData.StoredJournal(
             whole.entries().stream()
                 .filter(
                     entry ->
@@ -105,7 +106,7 @@ record MinutesGenerator(
   }
 
   String name(PersonId person) {
-    return request.data().names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(request.data().names(), person);
   }
 
   String names(Stream<PersonId> people) {
@@ -172,7 +173,7 @@ record MinutesGenerator(
   /** Describes the first meeting scheduled after this one. */
   private String next() {
     Map<String, EventTime> set = new LinkedHashMap<>();
-    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
+    for (KnownEntry known : bodyFile.journal().known()) {
       if (known.isActive() && known.event() instanceof MeetingCalled meetingCalled) {
         set.put(meetingCalled.meeting(), meetingCalled.startsAt());
       } else if (known.isActive() && known.event() instanceof MeetingMoved meetingMoved) {

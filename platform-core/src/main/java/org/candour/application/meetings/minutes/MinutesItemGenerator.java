@@ -22,6 +22,7 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Generates the minutes of each agenda item whose case the reader can access. */
@@ -78,7 +79,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
       passages.add(new Passage.Answer("Declared an interest and withdrew", aside));
     }
     List<KnownEntry> known =
-        KnownEntry.upTo(of.knownAt().orElse(Instant.MAX), view.history()).stream()
+        Journal.of(view.history()).asOf(of.knownAt().orElse(Instant.MAX)).known().stream()
             .filter(entry -> !entry.withdrawn())
             .toList();
     List<KnownEntry> decided =
@@ -111,8 +112,9 @@ record MinutesItemGenerator(MinutesGenerator of) {
     BodyFile.CaseSummary summary = of.bodyFile().cases().get(item.caseId());
     Set<PersonId> kept = summary == null ? Set.of() : summary.excluded();
     return Stream.concat(
-        KnownEntry.upTo(Instant.MAX, of.bodyFile().journal()).stream()
-            .filter(KnownEntry::isActive)
+        of.bodyFile()
+            .journal()
+            .active()
             .filter(
                 k ->
                     k.event() instanceof InterestDeclared interestDeclared

@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 
 /** Renders minutes as a printable paper, limited to what the caller may read. */
@@ -70,7 +71,7 @@ public final class MinutesPaper {
 
   /** Returns the note that some items have been omitted. */
   public static String leftOut(MinutesView view) {
-    return (view.leftOut() == 1 ? "1 item is" : view.leftOut() + " items are")
+    return Plural.count(view.leftOut(), "item is", "items are")
         + " not shown because you "
         + (view.undeclared().isEmpty()
             ? "do not have access."

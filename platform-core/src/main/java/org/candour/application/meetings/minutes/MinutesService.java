@@ -82,12 +82,9 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
           return new CommandRunner.Written<>(
               new MinutesViewBuilder(context.request(), body, meeting)
                   .of(Optional.empty())
-                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("minutes"))),
+                  .orElseThrow(() -> RollbackException.notFound("minutes")),
               meeting);
         },
-        where ->
-            view(user, body, where, Optional.empty())
-                .<Outcome<MinutesView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("minutes")));
+        where -> view(user, body, where, Optional.empty()));
   }
 }

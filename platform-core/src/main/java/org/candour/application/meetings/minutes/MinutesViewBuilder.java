@@ -47,7 +47,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
   }
 
   MinutesStatus status() {
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     return MinutesStatus.in(meeting, journal.entries());
   }

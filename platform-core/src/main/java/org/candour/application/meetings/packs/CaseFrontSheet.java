@@ -31,6 +31,7 @@ import org.candour.engine.family.Sex;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -66,8 +67,7 @@ record CaseFrontSheet(
    * @param places the position of each part of this pack, by its key
    */
   List<FrontSection> sections(Map<String, Place> places) {
-    List<KnownEntry> entries =
-        KnownEntry.upTo(made, view.history()).stream().filter(KnownEntry::isActive).toList();
+    List<KnownEntry> entries = Journal.of(view.history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
     sections.add(person());
     sections.add(incident(entries));

@@ -24,6 +24,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -91,7 +92,7 @@ record MergedChronology(PackReviewSnapshot of) {
     Map<String, String> columns = new LinkedHashMap<>();
     List<AgencyEntry> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
-    for (KnownEntry known : KnownEntry.upTo(of.made(), of.view().history())) {
+    for (KnownEntry known : Journal.of(of.view().history()).asOf(of.made()).known()) {
       if (known.isActive()
           && known.event() instanceof StepDone done
           && done.review().equals(of.review().review())) {

@@ -13,6 +13,7 @@ import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -46,7 +47,7 @@ record PackReviewSnapshot(
         review,
         heading,
         made,
-        KnownEntry.upTo(Instant.MAX, view.history()).stream()
+        Journal.of(view.history()).known().stream()
             .filter(KnownEntry::withdrawn)
             .map(KnownEntry::sequence)
             .collect(Collectors.toSet()),

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
@@ -31,6 +30,7 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.BodyFile;
@@ -71,7 +71,7 @@ record PackSender(
                 person ->
                     new PackDispatch.Recipient(
                         person,
-                        meeting().names().getOrDefault(person.value(), person.value()),
+                        PersonNames.nameOf(meeting().names(), person),
                         reachable.contains(person)))
             .toList(),
         tasks.stream()
@@ -124,11 +124,8 @@ record PackSender(
             .map(question -> question.field().id())
             .collect(Collectors.toSet());
     if (status.sent().isEmpty() && !asked.containsAll(answers.keySet())) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.input(
-                      "answers", "Answer only the questions that sending this pack asks."))));
+      throw RollbackException.refused(
+          Reason.input("answers", "Answer only the questions that sending this pack asks."));
     }
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
@@ -155,8 +152,7 @@ record PackSender(
   }
 
   private static RollbackException refused(String message, String remedy) {
-    return new RollbackException(
-        new Outcome.Refused<>(List.of(Reason.integrity("pack", message).withRemedy(remedy))));
+    return RollbackException.refused(Reason.integrity("pack", message).withRemedy(remedy));
   }
 
   /** A sender who does not own the task reports it on the owner's behalf. */
@@ -239,7 +235,7 @@ record PackSender(
 
   private List<PersonId> recipients() {
     PartnershipData data = request.data();
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         data.journal(JournalSubject.ofBody(target.body()), content.subject());
     BodyFile bodyFile =
         data.bodyFile(target.body(), journal, Optional.of(target.meeting()), request.now());

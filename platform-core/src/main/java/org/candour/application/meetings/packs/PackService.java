@@ -210,15 +210,12 @@ public class PackService {
         Optional.of(of.about()),
         context -> {
           sender(context.request(), of)
-              .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("pack")))
+              .orElseThrow(() -> RollbackException.notFound("pack"))
               .send(context, command.answers());
           return new CommandRunner.Written<>(
               sender(context.request(), of).orElseThrow().preview(), of.meeting());
         },
-        meeting ->
-            dispatch(user, of)
-                .<Outcome<PackDispatch>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("pack")));
+        meeting -> dispatch(user, of));
   }
 
   private static Optional<PackSender> sender(RequestContext request, PackTarget.OfMeeting of) {

@@ -15,6 +15,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.pdf.Booklet.Place;
+import org.candour.domain.tenancy.PersonNames;
 
 /** Builds a user's view of one pack. */
 record PackViewBuilder(
@@ -63,7 +64,7 @@ record PackViewBuilder(
 
   /** Returns the name of the pack's creator. */
   static String creatorName(RequestContext request, PackRow pack) {
-    return request.data().names().getOrDefault(pack.person().value(), "a former user");
+    return PersonNames.nameOf(request.data().names(), pack.person(), "a former user");
   }
 
   private String name() {

@@ -1,6 +1,5 @@
 package org.candour.application.meetings.packs;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +12,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /**
  * Tells whether a review's referral and returns are in a meeting's packs.
@@ -58,7 +57,7 @@ record PackedEntries(
 
   /** Whether the latest matching entry is packed. A corrected entry's key has a suffix. */
   private boolean isPacked(Predicate<JournalEvent> matches) {
-    return KnownEntry.upTo(Instant.MAX, journal).stream()
+    return Journal.of(journal).known().stream()
         .filter(entry -> entry.isActive() && matches.test(entry.event()))
         .reduce((earlier, later) -> later)
         .map(entry -> caseId + "/" + entry.sequence())

@@ -76,7 +76,7 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
   }
 
   private Optional<InvitedPerson> invited(PersonId person) {
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         context
             .data()
             .journal(

@@ -17,6 +17,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
@@ -68,7 +69,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
 
   private MailSender member(PersonId person) {
     PartnershipData data = context.data();
-    String name = data.names().getOrDefault(person.value(), person.value());
+    String name = PersonNames.nameOf(data.names(), person);
     String role = CapacityFormatter.of(person, data, framework, LondonTime.dayOf(context.now()));
     return data.telephone(person)
         .or(this::officeTelephone)

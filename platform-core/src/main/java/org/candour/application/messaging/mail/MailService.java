@@ -2,7 +2,6 @@ package org.candour.application.messaging.mail;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MailCommand;
@@ -59,10 +58,7 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
           }
           return new CommandRunner.Written<>(new MailViewBuilder(context.request()).view(), "mail");
         },
-        where ->
-            view(user)
-                .<Outcome<MailView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+        where -> view(user));
   }
 
   /**
@@ -104,21 +100,17 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
 
   private static void retry(CommandContext context, MailCommand.SendAgain sendAgain) {
     if (!context.caller().inBusinessUnit()) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.authority("Only the business unit can resend an email.")
-                      .withRemedy("Ask the business unit to resend it."))));
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can resend an email.")
+              .withRemedy("Ask the business unit to resend it."));
     }
     if (!context
         .tx()
         .repository(OutboxRepository.class)
         .requeue(context.partnership(), sendAgain.mail(), context.now())) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.integrity("mail", "This email cannot be resent.")
-                      .withRemedy("Check the list. It may already have been resent."))));
+      throw RollbackException.refused(
+          Reason.integrity("mail", "This email cannot be resent.")
+              .withRemedy("Check the list. It may already have been resent."));
     }
   }
 }

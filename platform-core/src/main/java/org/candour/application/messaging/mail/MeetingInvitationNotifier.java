@@ -34,12 +34,12 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
    *
    * @param journal the body's journal, including the change
    */
-  public void changed(String body, String meeting, PartnershipData.Journal journal) {
+  public void changed(String body, String meeting, PartnershipData.StoredJournal journal) {
     update(body, meeting, journal, true);
   }
 
   /** Invites those newly expected at a meeting, and removes those who no longer are. */
-  public void followMembership(String body, String meeting, PartnershipData.Journal journal) {
+  public void followMembership(String body, String meeting, PartnershipData.StoredJournal journal) {
     update(body, meeting, journal, false);
   }
 
@@ -54,7 +54,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
   }
 
   private void update(
-      String body, String meeting, PartnershipData.Journal journal, boolean changed) {
+      String body, String meeting, PartnershipData.StoredJournal journal, boolean changed) {
     if (context.reachablePeople().isEmpty()) {
       return;
     }
@@ -100,11 +100,11 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     return latest;
   }
 
-  private PartnershipData.Journal journal(String body) {
+  private PartnershipData.StoredJournal journal(String body) {
     return context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
   }
 
-  private BodyFile bodyFile(String body, String meeting, PartnershipData.Journal journal) {
+  private BodyFile bodyFile(String body, String meeting, PartnershipData.StoredJournal journal) {
     return context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
   }
 
@@ -135,7 +135,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     String body = row.about().substring(0, slash);
     String meeting = row.about().substring(slash + 1);
     InvitationRevision revision = InvitationRevision.of(row);
-    PartnershipData.Journal journal = journal(body);
+    PartnershipData.StoredJournal journal = journal(body);
     if (!isCurrent(row, messages(body, meeting))
         || (!revision.isRemoval() && revision.changes() != changes(meeting, journal.entries()))) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package org.candour.application.messaging.mail;
 
 import java.util.List;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
@@ -71,8 +72,7 @@ final class MeetingMailText {
             "Please declare any interests, then read "
                 + (late ? "them" : "the pack")
                 + " ("
-                + pages
-                + (pages == 1 ? " page)" : " pages)"),
+                + Plural.count(pages, "page)", "pages)"),
             path),
         APOLOGIES);
   }

@@ -15,6 +15,7 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
@@ -149,10 +150,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
 
   private List<Person> named(Collection<PersonId> people) {
     return people.stream()
-        .map(
-            person ->
-                new Person(
-                    person, request.data().names().getOrDefault(person.value(), person.value())))
+        .map(person -> new Person(person, PersonNames.nameOf(request.data().names(), person)))
         .sorted(Comparator.comparing(Person::name))
         .toList();
   }

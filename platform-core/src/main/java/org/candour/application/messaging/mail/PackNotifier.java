@@ -37,7 +37,7 @@ public record PackNotifier(MailEnqueuer context) {
     int slash = row.about().lastIndexOf('/');
     String body = row.about().substring(0, slash);
     String meeting = row.about().substring(slash + 1);
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         context.data().journal(JournalSubject.ofBody(body), row.subject());
     BodyFile bodyFile = context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
     return Engine.assess(bodyFile, meeting, context.now())

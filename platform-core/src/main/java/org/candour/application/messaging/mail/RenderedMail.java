@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -59,7 +60,7 @@ public record RenderedMail(
   }
 
   private static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
+    return Plural.count(number, noun);
   }
 
   /** Returns the paragraphs before the link. */

@@ -1,6 +1,5 @@
 package org.candour.application.messaging.mail;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Emails a reviewer about an appointment or a written request, and its sender about the reply. */
@@ -31,7 +31,7 @@ public final class ReviewerNotifier {
   /** Returns empty if the entry was withdrawn or the request has been answered. */
   static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
     long sequence = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
-    List<KnownEntry> journal = KnownEntry.upTo(Instant.MAX, loaded.journal().entries());
+    List<KnownEntry> journal = Journal.of(loaded.journal().entries()).known();
     return journal.stream()
         .filter(entry -> entry.sequence() == sequence && entry.isActive())
         .findFirst()

@@ -99,7 +99,7 @@ public class WebhookService {
         Optional.empty(),
         context -> {
           if (!context.caller().inBusinessUnit()) {
-            throw refused(
+            throw RollbackException.refused(
                 Reason.authority("Only the business unit can manage integrations.")
                     .withRemedy("Ask the business unit to do it."));
           }
@@ -107,10 +107,7 @@ public class WebhookService {
           return new CommandRunner.Written<>(
               new WebhookViewBuilder(context.request()).view().withNewSecret(made), "callbacks");
         },
-        where ->
-            view(user)
-                .<Outcome<WebhooksView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+        where -> view(user));
   }
 
   private Optional<NewSecret> apply(CommandContext context, WebhookCommand command) {
@@ -134,7 +131,7 @@ public class WebhookService {
         .tx()
         .repository(OutboxRepository.class)
         .requeue(context.partnership(), id, context.now())) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("change", "This notification cannot be resent.")
               .withRemedy("Check the list. It may already be queued."));
     }
@@ -225,7 +222,7 @@ public class WebhookService {
     return context.tx().repository(WebhookRepository.class).all(context.partnership()).stream()
         .filter(webhookRow -> webhookRow.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("callback")));
+        .orElseThrow(() -> RollbackException.notFound("callback"));
   }
 
   /** Records the destination, and who chose it, in the partnership's journal. */
@@ -239,10 +236,6 @@ public class WebhookService {
   }
 
   private static void refuse(Reason reason) {
-    throw refused(reason);
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    throw RollbackException.refused(reason);
   }
 }

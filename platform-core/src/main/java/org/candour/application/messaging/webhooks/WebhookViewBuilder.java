@@ -15,6 +15,7 @@ import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.messaging.webhooks.WebhooksView.Undelivered;
 import org.candour.application.messaging.webhooks.WebhooksView.Webhook;
 import org.candour.domain.journal.ChangeKind;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
 /** Builds the business unit's view of the webhooks. */
@@ -62,7 +63,7 @@ record WebhookViewBuilder(RequestContext request) {
         Arrays.stream(ChangeKind.values())
             .filter(kind -> row.kinds().contains(kind.code()))
             .toList(),
-        request.data().names().getOrDefault(row.person().value(), row.person().value()),
+        PersonNames.nameOf(request.data().names(), row.person()),
         row.setAt(),
         request
             .data()

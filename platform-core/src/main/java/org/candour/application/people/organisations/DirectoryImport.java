@@ -51,7 +51,7 @@ record DirectoryImport(
             context ->
                 new CommandRunner.Written<>(
                     new ImportResult(preview, true, add(context, command)), ""),
-            repeated -> new Outcome.Done<>(ImportResult.unsaved(preview)));
+            repeated -> Optional.of(ImportResult.unsaved(preview)));
     if (outcome instanceof Outcome.Done<ImportResult>) {
       imports().remember(preview);
     }
@@ -61,7 +61,7 @@ record DirectoryImport(
   private static List<IssuedInvitationLink> add(
       CommandContext context, ImportOrganisations command) {
     if (!context.caller().inBusinessUnit()) {
-      throw new RollbackException(new Outcome.NotFound<>("organisation"));
+      throw RollbackException.notFound("organisation");
     }
     List<String> ids =
         new OrganisationWriter(context)

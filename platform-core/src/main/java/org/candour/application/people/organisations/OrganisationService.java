@@ -63,7 +63,7 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
           Saved saved = apply(context, command);
           return new CommandRunner.Written<>(saved, saved.organisation());
         },
-        organisation -> new Outcome.Done<>(new Saved(organisation, Optional.empty())));
+        organisation -> Optional.of(new Saved(organisation, Optional.empty())));
   }
 
   private static Saved apply(CommandContext context, OrganisationCommand command) {
@@ -94,7 +94,7 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
 
   private static void requireOrganisation(CommandContext context, String id) {
     if (!context.caller().inBusinessUnit() || context.data().directory().find(id).isEmpty()) {
-      throw new RollbackException(new Outcome.NotFound<>("organisation"));
+      throw RollbackException.notFound("organisation");
     }
   }
 }

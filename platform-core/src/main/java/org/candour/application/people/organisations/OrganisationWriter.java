@@ -20,7 +20,7 @@ import org.candour.engine.people.WorkEmailAddress;
 public record OrganisationWriter(CommandContext context) {
   /** Adds an organisation and returns its id. */
   public String add(OrganisationDetails details) {
-    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     String id = Directory.in(journal.entries()).nextId(context.caller().framework());
     append(journal, List.of(toEvent(id, details, false)));
     return id;
@@ -28,7 +28,7 @@ public record OrganisationWriter(CommandContext context) {
 
   /** Adds the organisations that are not listed yet, and returns the id of each one given. */
   List<String> addMissing(List<OrganisationDetails> all) {
-    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     List<Organisation> listed = new ArrayList<>(Directory.in(journal.entries()).all());
     Map<String, String> ids = new HashMap<>();
     listed.forEach(known -> ids.put(Organisation.nameKey(known.displayName()), known.id()));
@@ -58,7 +58,7 @@ public record OrganisationWriter(CommandContext context) {
         List.of(toEvent(id, details, archived)));
   }
 
-  private void append(PartnershipData.Journal journal, List<JournalEvent> events) {
+  private void append(PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     PartnershipJournal.of(context.request())
         .append(journal, context.proposal(events), false, context.caller().framework());
   }

@@ -45,7 +45,8 @@ record CalendarVersionBuilder(RequestContext request) {
    * Stores a new calendar version if the effective closures changed, and returns the calendar now
    * in force.
    */
-  WorkingCalendar applyChanges(PartnershipData.Journal before, PartnershipData.Journal after) {
+  WorkingCalendar applyChanges(
+      PartnershipData.StoredJournal before, PartnershipData.StoredJournal after) {
     StoredCalendar newest = newest();
     Map<LocalDate, String> days = newest.closures();
     Closures were = Closures.in(before.entries());

@@ -86,7 +86,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   private static ClosureImpact impact(RequestContext request, CalendarCommand.CloseDays closeDays) {
     JournalEvent event =
         new CalendarEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
-    PartnershipData.Journal journal = partnershipJournal(request).journal();
+    PartnershipData.StoredJournal journal = partnershipJournal(request).journal();
     Proposal proposal =
         new CommandContext(request, CommandOptions.now())
             .proposal(List.of(event))
@@ -165,8 +165,8 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
         Optional.empty(),
         context -> {
           PartnershipJournal journal = partnershipJournal(context.request());
-          PartnershipData.Journal before = journal.journal();
-          PartnershipData.Journal after =
+          PartnershipData.StoredJournal before = journal.journal();
+          PartnershipData.StoredJournal after =
               journal.append(
                   before,
                   context.proposal(List.of(toEvent(context.request(), command, before))),
@@ -177,14 +177,11 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
           return new CommandRunner.Written<>(
               view(context.request(), Engine.closures(after.entries()), calendar), "days");
         },
-        where ->
-            view(user)
-                .<Outcome<ClosureView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+        where -> view(user));
   }
 
   private static JournalEvent toEvent(
-      RequestContext request, CalendarCommand command, PartnershipData.Journal journal) {
+      RequestContext request, CalendarCommand command, PartnershipData.StoredJournal journal) {
     if (command instanceof CalendarCommand.CloseDays closeDays) {
       return new CalendarEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
     }

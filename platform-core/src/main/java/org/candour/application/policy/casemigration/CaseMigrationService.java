@@ -24,6 +24,7 @@ import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 
 /**
@@ -50,10 +51,7 @@ public record CaseMigrationService(
             options,
             Optional.empty(),
             context -> start(context, command),
-            where ->
-                view(user, command.version())
-                    .<Outcome<CaseMigrationView>>map(Outcome.Done::new)
-                    .orElseGet(() -> new Outcome.NotFound<>("move")));
+            where -> view(user, command.version()));
     if (outcome instanceof Outcome.Done<?>) {
       trigger.trigger(user.partnership());
     }
@@ -77,15 +75,15 @@ public record CaseMigrationService(
 
   private static void validate(RequestContext request, int version) {
     if (!request.caller().inBusinessUnit()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.authority("Only the business unit can move a case to another policy version.")
               .withRemedy("Ask the business unit."));
     }
     if (request.data().history().version(version).isEmpty()) {
-      throw new RollbackException(new Outcome.NotFound<>("framework"));
+      throw RollbackException.notFound("framework");
     }
     if (request.caller().framework().version() != version) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("version", "Version " + version + " is not in force today.")
               .withRemedy("Move the cases on or after the date it takes effect."));
     }
@@ -94,7 +92,7 @@ public record CaseMigrationService(
         .repository(CaseMigrationRepository.class)
         .oldestPending(request.partnership())
         .isPresent()) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("version", "Other cases are being moved.")
               .withRemedy("Wait for that move to finish, or stop it."));
     }
@@ -120,7 +118,7 @@ public record CaseMigrationService(
                                 .moved(request.partnership(), command.version())))
             .orElseThrow(
                 () ->
-                    refused(
+                    RollbackException.refused(
                         Reason.integrity(
                                 "version",
                                 "The effect of version "
@@ -136,12 +134,13 @@ public record CaseMigrationService(
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     if (!eligible.values().containsAll(command.cases())) {
       // do not say which: that would reveal whether an inaccessible case exists
-      throw refused(
+      throw RollbackException.refused(
           Reason.input("cases", "Some of these cases cannot move to this version.")
               .withRemedy("Select cases from the test results, or run the test again."));
     }
     if (eligible.isEmpty()) {
-      throw refused(Reason.integrity("cases", "No cases can move to this version at the moment."));
+      throw RollbackException.refused(
+          Reason.integrity("cases", "No cases can move to this version at the moment."));
     }
     return eligible;
   }
@@ -156,10 +155,6 @@ public record CaseMigrationService(
             storedFramework ->
                 storedFramework.version() == version
                     && storedFramework.sha256().equals(trial.textHash()));
-  }
-
-  private static RollbackException refused(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 
   /**
@@ -193,7 +188,7 @@ public record CaseMigrationService(
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     return new CaseMigrationView(
         move.framework(),
-        request.data().names().getOrDefault(move.person().value(), move.person().value()),
+        PersonNames.nameOf(request.data().names(), move.person()),
         move.startedAt(),
         counts.getOrDefault(State.WAITING, 0L),
         counts.getOrDefault(State.MOVED, 0L),
@@ -266,7 +261,7 @@ public record CaseMigrationService(
             CommandOptions.now(),
             Optional.of(row.reference()),
             context -> recordMigration(context, move, row),
-            Outcome.Done::new);
+            Optional::of);
     String why = failureReason(outcome);
     if (!why.isEmpty()) {
       queries
@@ -284,16 +279,16 @@ public record CaseMigrationService(
         .tx()
         .repository(CaseMigrationRepository.class)
         .recordResult(context.partnership(), move.id(), row.caseId(), State.MOVED, "")) {
-      throw new RollbackException(new Outcome.NotFound<>("move"));
+      throw RollbackException.notFound("move");
     }
     Framework to =
         context
             .data()
             .history()
             .version(move.framework())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("framework")));
+            .orElseThrow(() -> RollbackException.notFound("framework"));
     CaseCommandHandler handler = new CaseCommandHandler(context);
-    RequestContext.OpenedCase opened = handler.find(row.reference());
+    RequestContext.OpenedCase opened = context.openCase(row.reference());
     handler.append(
         opened.row(),
         opened.journal(),

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
+import org.candour.domain.tenancy.PersonNames;
 
 /**
  * Builds a user's view of a dry run, limited to the cases they can access.
@@ -29,7 +30,7 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> opens, boolea
         row.tried(),
         row.state(),
         row.textHash(),
-        request.data().names().getOrDefault(row.person().value(), row.person().value()),
+        PersonNames.nameOf(request.data().names(), row.person()),
         row.startedAt(),
         row.cases(),
         row.done(),

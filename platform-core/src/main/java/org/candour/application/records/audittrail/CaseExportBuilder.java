@@ -134,8 +134,8 @@ record CaseExportBuilder(
               List<JournalEntry> before =
                   shown.stream().filter(e -> e.sequence() < d.sequence()).toList();
               Instant then = d.metadata().recorded();
-              PartnershipData.Journal known =
-                  new PartnershipData.Journal(before, ByteString.of(new byte[0]));
+              PartnershipData.StoredJournal known =
+                  new PartnershipData.StoredJournal(before, ByteString.of(new byte[0]));
               return Engine.assess(data.asCaseFile(view.id(), known), then, then).facts();
             })
         .orElseGet(Facts::none);

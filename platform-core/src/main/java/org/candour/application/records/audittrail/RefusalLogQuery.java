@@ -16,6 +16,7 @@ import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -56,7 +57,7 @@ record RefusalLogQuery(RequestContext request) {
     Map<String, String> names = request.data().names();
     return new RefusedCommandView(
         row.at(),
-        names.getOrDefault(row.person().value(), UNKNOWN_USER),
+        PersonNames.nameOf(names, row.person(), UNKNOWN_USER),
         row.operation(),
         CommandLabels.label(row.operation()),
         row.about().flatMap(this::reference),

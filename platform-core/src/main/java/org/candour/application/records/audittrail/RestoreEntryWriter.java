@@ -41,7 +41,7 @@ record RestoreEntryWriter(
    * Every restore gets at least one entry.
    */
   void recordRestore(DatabaseRestored restored, List<DatabaseRestored> lost) {
-    PartnershipData.Journal own = partnership().journal();
+    PartnershipData.StoredJournal own = partnership().journal();
     List<DatabaseRestored> recorded =
         own.entries().stream()
             .map(JournalEntry::event)
@@ -85,7 +85,7 @@ record RestoreEntryWriter(
     }
     String kind = stored.get(0).subjectKind().toUpperCase(Locale.ROOT);
     JournalSubject subject = new JournalSubject(JournalSubject.Kind.valueOf(kind), id);
-    PartnershipData.Journal before = data.journal(subject, id);
+    PartnershipData.StoredJournal before = data.journal(subject, id);
     List<Erasure> erasures =
         before.entries().stream().flatMap(e -> presentValues(e, values).stream()).toList();
     if (erasures.isEmpty()) {
@@ -127,7 +127,7 @@ record RestoreEntryWriter(
    * lists.
    */
   private boolean wasErasedByRetention(
-      String id, PartnershipData.Journal journal, Set<String> values) {
+      String id, PartnershipData.StoredJournal journal, Set<String> values) {
     Assessment then = Engine.assess(data.asCaseFile(id, journal), now, now);
     RetentionStatus retentionStatus =
         RetentionStatus.of(journal.entries(), then, entries().framework().retention());

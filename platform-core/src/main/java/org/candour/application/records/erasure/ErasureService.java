@@ -104,16 +104,13 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
             Reason missing =
                 Reason.integrity(
                     "items", "Select items that are still stored. Nothing was erased.");
-            throw new RollbackException(new Outcome.Refused<>(List.of(missing)));
+            throw RollbackException.refused(missing);
           }
           new ItemEraser(context, scope).erase(chosen, command.reason());
           return new CommandRunner.Written<>(
               require(context.request(), scope).view(), replyKey(scope));
         },
-        where ->
-            list(user, scope)
-                .<Outcome<StoredData>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("record")));
+        where -> list(user, scope));
   }
 
   private static Optional<String> subject(ErasureScope scope) {
@@ -151,8 +148,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   private static Inventory require(RequestContext request, ErasureScope scope) {
     String missing = scope instanceof ErasureScope.Case ? "case" : "record";
-    return inventory(request, scope)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>(missing)));
+    return inventory(request, scope).orElseThrow(() -> RollbackException.notFound(missing));
   }
 
   private static Optional<Inventory> inventory(RequestContext request, ErasureScope scope) {

@@ -46,6 +46,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
@@ -371,7 +372,7 @@ record InventoryBuilder(RequestContext request) {
   }
 
   private String name(PersonId person) {
-    return request.data().names().getOrDefault(person.value(), "the service");
+    return PersonNames.nameOf(request.data().names(), person, "the service");
   }
 
   private static String fieldName(String field) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.DraftRedaction;
 import org.candour.application.common.journal.JournalFormat;
@@ -61,7 +60,7 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
     List<Erasure> all = byJournal.values().stream().flatMap(List::stream).toList();
     if (scope instanceof ErasureScope.Case record) {
       CaseCommandHandler cases = new CaseCommandHandler(context);
-      RequestContext.OpenedCase opened = cases.find(record.reference());
+      RequestContext.OpenedCase opened = context.openCase(record.reference());
       cases.erase(opened.row(), opened.journal(), List.of(new ValuesErased(all, answers)));
     } else if (scope instanceof ErasureScope.Meeting meeting) {
       new BodyJournal(context, meeting.body()).eraseValues(new ValuesErased(all, answers));
@@ -143,7 +142,7 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
                       + (meetingHeld ? "meeting" : "case")
                       + " is under a legal hold, so its draft minutes cannot be erased.")
               .withRemedy("If the legal hold is no longer needed, lift it first.");
-      throw new RollbackException(new Outcome.Refused<>(List.of(held)));
+      throw RollbackException.refused(held);
     }
   }
 }

@@ -34,6 +34,7 @@ import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
@@ -94,7 +95,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
   }
 
   Row row(RetainedRecordId.Person of, RetentionStatus retentionStatus) {
-    String name = request.data().names().getOrDefault(of.person().value(), "this person");
+    String name = PersonNames.nameOf(request.data().names(), of.person(), "this person");
     return Row.of(of, "Details of " + name, retentionStatus);
   }
 
@@ -217,7 +218,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
 
   Optional<RetentionView> view(RetainedRecordId.Meeting of) {
     PartnershipData data = request.data();
-    PartnershipData.Journal journal =
+    PartnershipData.StoredJournal journal =
         data.journal(JournalSubject.ofBody(of.body()), Ids.ofBody(of.body()));
     BodyFile body = data.bodyFile(of.body(), journal, Optional.empty(), request.now());
     return Optional.ofNullable(MeetingRecords.in(journal.entries()).get(of.meeting()))
@@ -237,7 +238,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
   }
 
   Optional<RetentionView> view(RetainedRecordId.Person of) {
-    PartnershipData.Journal journal = PartnershipJournal.of(request).journal();
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(request).journal();
     PeopleFile file =
         request
             .data()
@@ -275,7 +276,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
 
   private RetentionView.Hold hold(JournalEntry entry) {
     return new RetentionView.Hold(
-        request.data().names().getOrDefault(entry.metadata().by().person().value(), "Unknown user"),
+        PersonNames.nameOf(request.data().names(), entry.metadata().by().person(), "Unknown user"),
         entry
             .event()
             .answers()

@@ -82,10 +82,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.of(recordId.subject()),
         context -> new CommandRunner.Written<>(execute(context, recordId, command), "retention"),
-        where ->
-            view(user, recordId)
-                .<Outcome<RetentionView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("record")));
+        where -> view(user, recordId));
   }
 
   private static RetentionView execute(
@@ -101,14 +98,14 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
   private static RetentionView onCase(CommandContext context, String reference, Command command) {
     RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     CaseCommandHandler cases = new CaseCommandHandler(context);
-    RequestContext.OpenedCase opened = cases.find(reference);
+    RequestContext.OpenedCase opened = cases.context().openCase(reference);
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.empty());
     if (hold.isPresent()) {
       cases.append(opened.row(), opened.journal(), List.of(hold.get()));
     } else {
       erase(cases, queries, opened);
     }
-    RetentionView view = queries.view(cases.find(reference));
+    RetentionView view = queries.view(cases.context().openCase(reference));
     context
         .tx()
         .cases()
@@ -125,7 +122,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     if (cases.context().caller().inBusinessUnit()) {
       List<Reason> against = queries.view(opened).against();
       if (!against.isEmpty()) {
-        throw new RollbackException(new Outcome.Refused<>(against));
+        throw RollbackException.refused(against);
       }
     }
     cases.erase(opened.row(), opened.journal(), RetentionQueries.erasure(queries.status(opened)));
@@ -138,9 +135,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
       CommandContext context, RetainedRecordId.Meeting of, Command command) {
     RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     List<JournalEntry> entries =
-        queries
-            .entries(of)
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
+        queries.entries(of).orElseThrow(() -> RollbackException.notFound("meeting"));
     BodyJournal journal = new BodyJournal(context, of.body());
     Optional<JournalEvent> hold = hold(command, Optional.of(of.meeting()), Optional.empty());
     if (hold.isPresent()) {
@@ -166,7 +161,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
             .people()
             .retentionStatus(of.person(), queries.retention())
             .filter(known -> context.caller().inBusinessUnit())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("person")));
+            .orElseThrow(() -> RollbackException.notFound("person"));
     PartnershipJournal journal = PartnershipJournal.of(context.request());
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.of(of.person()));
     if (hold.isPresent()) {

@@ -26,6 +26,7 @@ import org.candour.application.work.search.SearchCandidates;
 import org.candour.application.work.search.SearchRepository;
 import org.candour.application.work.search.SearchableText;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.text.NameComparator;
 
 /**
@@ -170,7 +171,7 @@ record PersonSearch(
             .repository(SearchRepository.class)
             .otherNoteAuthors(partnership, scope)
             .stream()
-            .map(author -> names.getOrDefault(author.value(), author.value()))
+            .map(author -> PersonNames.nameOf(names, author))
             .sorted(NameComparator.UK)
             .toList(),
         request

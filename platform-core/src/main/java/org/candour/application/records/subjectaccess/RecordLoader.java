@@ -1,6 +1,5 @@
 package org.candour.application.records.subjectaccess;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -50,7 +49,7 @@ import org.candour.engine.people.PersonRecords;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.text.PartnershipEntryFormatter;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 
 /** Builds the {@link HeldRecord} of a case, meeting or person from the user's own views. */
 record RecordLoader(RequestContext request) {
@@ -260,7 +259,7 @@ record RecordLoader(RequestContext request) {
       return "";
     }
     if (Contacts.isPractitioner(id)) {
-      return Contacts.of(KnownEntry.upTo(Instant.MAX, view.history()))
+      return Contacts.of(Journal.of(view.history()).known())
           .person(id)
           .map(person -> " (" + person.name() + ")")
           .orElse("");

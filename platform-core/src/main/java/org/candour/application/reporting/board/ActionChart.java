@@ -20,6 +20,7 @@ import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
 import org.candour.domain.body.Register;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 
 /** Charts each agency's overdue, open and completed actions. */
@@ -110,7 +111,7 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
             true,
             own.note()
                 + " The whole partnership has "
-                + Plural.of(total, "action")
+                + total.withNoun("action")
                 + (overdue.withheld() ? "." : ", with " + overdue.text() + " overdue."));
   }
 
@@ -162,7 +163,7 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
     if (shown.withheld() || total.withheld()) {
       return total.withheld()
           ? "The number of actions is withheld"
-          : Plural.of(total, "action") + " are open or were completed";
+          : total.withNoun("action") + " are open or were completed";
     }
     if (overdue == 0) {
       return "No actions are overdue, and "
@@ -183,8 +184,8 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
     }
     return overdue
         + " of "
-        + Plural.of(total, "action")
-        + (overdue == 1 ? " is" : " are")
+        + total.withNoun("action")
+        + Plural.choose(overdue, " is", " are")
         + " overdue";
   }
 }

@@ -25,6 +25,7 @@ import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ReviewSummary;
@@ -205,7 +206,7 @@ public record BoardOverviewService(QueryRunner queries) {
       if (overview.moreWaiting() > 0) {
         passages.add(
             new Passage.Words(
-                "Not listed: " + Plural.of(overview.moreWaiting(), "further decision") + "."));
+                "Not listed: " + Plural.count(overview.moreWaiting(), "further decision") + "."));
       }
     }
     for (Chart chart : overview.charts()) {

@@ -23,6 +23,7 @@ import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -82,7 +83,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
                 : "")
             + (counting.unopened() > 0
                 ? " Not drawn: "
-                    + Plural.of(SmallNumbers.PROTECTED.count(counting.unopened()), "review")
+                    + SmallNumbers.PROTECTED.count(counting.unopened()).withNoun("review")
                     + " that you cannot open."
                 : "");
     List<LegendEntry> legend =
@@ -123,14 +124,14 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
     if (late.withheld() || total.withheld() || late.value().getAsLong() == 0) {
       boolean onTarget =
           !late.withheld() && live.stream().allMatch(row -> target(row.review()).isPresent());
-      return Sentence.capitalise(Plural.of(total, "full review"))
+      return Sentence.capitalise(total.withNoun("full review"))
           + (total.text().equals("1") ? " is" : " are")
           + " under way"
           + (onTarget ? ", within target" : "");
     }
     return late.text()
         + " of "
-        + Plural.of(total, "full review")
+        + total.withNoun("full review")
         + (late.text().equals("1") ? " is past its target" : " are past their targets");
   }
 
@@ -172,7 +173,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
         target.stream().mapToDouble(due -> months(row.day(), due)).findFirst(),
         over <= 0
             ? ""
-            : (over < 14 ? Plural.of(over, "day") : Plural.of(over / 7, "week")) + " over");
+            : (over < 14 ? Plural.count(over, "day") : Plural.count(over / 7, "week")) + " over");
   }
 
   /** Returns the phases reached since the decision, each from the day that its step opened. */

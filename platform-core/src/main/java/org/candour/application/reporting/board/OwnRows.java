@@ -17,7 +17,7 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
     if (whole.hasFewUnopened()) {
       return onlyOwn(viewpoint, all, noun);
     }
-    String unopened = Plural.of(SmallNumbers.PROTECTED.count(whole.unopened()), noun);
+    String unopened = SmallNumbers.PROTECTED.count(whole.unopened()).withNoun(noun);
     return new OwnRows(
         whole,
         false,
@@ -34,7 +34,7 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
         viewpoint.counting(own),
         true,
         "This leaves out "
-            + Plural.of(SmallNumbers.PROTECTED.count((long) all.size() - own.size()), noun)
+            + SmallNumbers.PROTECTED.count((long) all.size() - own.size()).withNoun(noun)
             + " that you cannot open.");
   }
 

@@ -172,7 +172,7 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
   public String coverage() {
     return (unopened.text().equals("0")
             ? ""
-            : "Not listed: " + Plural.of(unopened, "review") + " that you cannot open. ")
+            : "Not listed: " + unopened.withNoun("review") + " that you cannot open. ")
         + Viewpoint.CONFLICTS;
   }
 }

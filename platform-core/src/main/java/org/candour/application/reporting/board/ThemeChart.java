@@ -13,6 +13,7 @@ import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.document.chart.BarGrid;
 import org.candour.document.chart.Chart;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 
 /** Charts how many reviews found each of the most common themes, in three years. */
@@ -128,21 +129,21 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
               : tied.size() + " themes")
           + " each came up in "
           + (top.counts().stream().anyMatch(Count::withheld) ? "at least " : "")
-          + Plural.of(top.total(), "review")
+          + Plural.count(top.total(), "review")
           + " in 3 years";
     }
     if (top.counts().stream().anyMatch(Count::withheld)) {
       return "“"
           + top.theme()
           + "” came up in at least "
-          + Plural.of(top.total(), "review")
+          + Plural.count(top.total(), "review")
           + " in 3 years";
     }
     boolean everyYear = top.counts().stream().allMatch(count -> count.value().orElse(0) > 0);
     return "“"
         + top.theme()
         + "” came up in "
-        + Plural.of(top.total(), "review")
+        + Plural.count(top.total(), "review")
         + (everyYear ? ", and in each of the 3 years" : " in 3 years");
   }
 

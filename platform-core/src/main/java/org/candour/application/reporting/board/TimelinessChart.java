@@ -17,6 +17,7 @@ import org.candour.document.chart.DotPlot;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.domain.time.WorkingCalendar;
@@ -65,7 +66,7 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
     String headline =
         counts.get(0).text()
             + " of "
-            + Plural.of(met.size(), "review")
+            + Plural.count(met.size(), "review")
             + " met the first time limit"
             + own.qualifier();
     if (own.counting().isExact()) {
@@ -95,7 +96,7 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
   private String leftOut(List<CountedRow> rows, String noun, String what) {
     return rows.isEmpty()
         ? ""
-        : " Not counted: " + Plural.of(viewpoint.counting(rows).count(rows), noun) + what + ".";
+        : " Not counted: " + viewpoint.counting(rows).count(rows).withNoun(noun) + what + ".";
   }
 
   /** Each type of review has its own lane, unless they all have the same limit. */
@@ -140,8 +141,8 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
     FirstLimit limit = limit(row);
     return List.of(
         viewpoint.summaries().forDisplay(row.review()).reference(),
-        Plural.of(used(row), unitOf(limit)) + (limit.met().isEmpty() ? " so far" : ""),
-        Plural.of(limit.length(), unitOf(limit)),
+        Plural.count(used(row), unitOf(limit)) + (limit.met().isEmpty() ? " so far" : ""),
+        Plural.count(limit.length(), unitOf(limit)),
         RESULTS.get(isLate(row) ? 1 : 0));
   }
 
@@ -155,7 +156,7 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
         label,
         "",
         shared ? OptionalInt.of(length) : OptionalInt.empty(),
-        shared ? "Limit: " + Plural.of(length, unit) : "Limits vary (" + unit + "s)",
+        shared ? "Limit: " + Plural.count(length, unit) : "Limits vary (" + unit + "s)",
         rows.stream().map(row -> new DotPlot.Dot(used(row), isLate(row))).toList());
   }
 

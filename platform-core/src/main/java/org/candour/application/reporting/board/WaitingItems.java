@@ -25,6 +25,7 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ActionSummary;
@@ -142,7 +143,7 @@ final class WaitingItems {
                           .orElse(review.typeName())
                       + "."
                       + (signOff && made > 0
-                          ? " It makes " + Plural.of(made, "recommendation") + "."
+                          ? " It makes " + Plural.count(made, "recommendation") + "."
                           : "")
                       + task.dueAt()
                           .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
@@ -173,8 +174,8 @@ final class WaitingItems {
             oldest ->
                 new BoardOverview.Item(
                     "To challenge",
-                    (partial ? "At least " : "") + Plural.of(overdue.size(), "overdue action"),
-                    (overdue.size() == 1 ? "It" : "The oldest")
+                    (partial ? "At least " : "") + Plural.count(overdue.size(), "overdue action"),
+                    Plural.choose(overdue.size(), "It", "The oldest")
                         + " was due on "
                         + LondonTime.format(oldest)
                         + "."

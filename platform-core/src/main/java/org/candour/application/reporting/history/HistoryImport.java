@@ -32,7 +32,7 @@ record HistoryImport(
     CommandRunner runner, QueryRunner queries, TenantUser user, HistoryTarget target, long version)
     implements TableImport {
   /** Returns a number that rises with each change to the history, since each is journalled. */
-  static long version(PartnershipData.Journal journal) {
+  static long version(PartnershipData.StoredJournal journal) {
     return journal.entries().stream()
         .filter(entry -> entry.event() instanceof HistoryEvent)
         .count();
@@ -59,7 +59,7 @@ record HistoryImport(
               save(context, preview.parsedRows());
               return new CommandRunner.Written<>(new ImportResult(preview, true, List.of()), "");
             },
-            repeated -> new Outcome.Done<>(ImportResult.unsaved(preview)));
+            repeated -> Optional.of(ImportResult.unsaved(preview)));
     if (outcome instanceof Outcome.Done<ImportResult>) {
       imports().remember(preview);
     }
@@ -68,20 +68,18 @@ record HistoryImport(
 
   private void save(CommandContext context, List<HistoryChange> changes) {
     List<PastReview> reviews = HistoryChange.reviews(changes);
-    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     HistoryService.append(
         context,
         journal,
         new HistoryEvent.HistoryImported(
             reviews.stream().map(PastReview::id).toList(), changes.size()));
     if (version(journal) != version) {
-      throw new RollbackException(
-          new Outcome.Refused<>(
-              List.of(
-                  Reason.integrity(
-                          "file",
-                          "The history changed while this file was being read, so nothing was saved.")
-                      .withRemedy("Check the preview, then save again."))));
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "file",
+                  "The history changed while this file was being read, so nothing was saved.")
+              .withRemedy("Check the preview, then save again."));
     }
     context.tx().repository(HistoryRepository.class).save(context.partnership(), reviews);
   }

@@ -176,12 +176,12 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
           int reviews = removal.apply(context);
           return new CommandRunner.Written<>(reviews, Integer.toString(reviews));
         },
-        reviews -> new Outcome.Done<>(Integer.valueOf(reviews)));
+        reviews -> Optional.of(Integer.valueOf(reviews)));
   }
 
   private static int remove(CommandContext context, HistoryCommand.RemoveHistory command) {
     HistoryRepository repository = repository(context.request());
-    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     PastReview review =
         repository
             .find(context.partnership(), command.review())
@@ -198,7 +198,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
 
   private static int removeAll(CommandContext context, HistoryCommand.RemoveAllHistory command) {
     HistoryRepository repository = repository(context.request());
-    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     List<String> ids =
         repository.withoutText(context.partnership()).stream().map(PastReview::id).toList();
     if (ids.isEmpty() || ids.size() != command.reviews()) {
@@ -206,7 +206,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
           ids.isEmpty()
               ? "There is no imported history."
               : "To confirm, enter the number of past reviews, which is " + ids.size() + ".";
-      throw new RollbackException(new Outcome.Refused<>(List.of(Reason.input("reviews", message))));
+      throw RollbackException.refused(Reason.input("reviews", message));
     }
     recordRemoval(context, journal, ids, Optional.empty(), command.reason());
     repository.delete(context.partnership(), ids);
@@ -215,7 +215,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
 
   private static void recordRemoval(
       CommandContext context,
-      PartnershipData.Journal journal,
+      PartnershipData.StoredJournal journal,
       List<String> reviews,
       Optional<String> item,
       String reason) {
@@ -229,11 +229,12 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static RollbackException notFound() {
-    return new RollbackException(new Outcome.NotFound<>("past review"));
+    return RollbackException.notFound("past review");
   }
 
   /** Read the journal before the history, so that a change in between is a write conflict. */
-  static void append(CommandContext context, PartnershipData.Journal journal, HistoryEvent event) {
+  static void append(
+      CommandContext context, PartnershipData.StoredJournal journal, HistoryEvent event) {
     PartnershipJournal.of(context.request())
         .append(journal, context.proposal(List.of(event)), false, context.caller().framework());
   }

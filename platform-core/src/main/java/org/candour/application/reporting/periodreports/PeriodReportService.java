@@ -33,6 +33,7 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.reports.PeriodReportStatus;
@@ -167,7 +168,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
             person ->
                 new Author(
                     person,
-                    data.names().getOrDefault(person.value(), person.value()),
+                    PersonNames.nameOf(data.names(), person),
                     usual.filter(owner -> report.holds(person, owner)).isPresent()))
         .filter(
             author ->
@@ -231,7 +232,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
                   .view(Viewpoint.Purpose.READER),
               matter.row().reference());
         },
-        where -> current(user, key));
+        where -> view(user, key));
   }
 
   private static Optional<JournalEvent> eventFor(
@@ -266,16 +267,11 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   }
 
   private static LocatedReport require(RequestContext request, ReportKey key) {
-    return LocatedReport.find(request, key)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("report")));
+    return LocatedReport.find(request, key).orElseThrow(() -> RollbackException.notFound("report"));
   }
 
   private static LocatedReport.Matter started(LocatedReport report) {
-    return report
-        .matter()
-        .orElseThrow(
-            () ->
-                new RollbackException(new Outcome.Refused<>(List.of(ReportDispatch.NOT_STARTED))));
+    return report.matter().orElseThrow(() -> RollbackException.refused(ReportDispatch.NOT_STARTED));
   }
 
   private Outcome<PeriodReportView> current(TenantUser user, ReportKey key) {

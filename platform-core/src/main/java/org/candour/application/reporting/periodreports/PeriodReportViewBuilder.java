@@ -11,6 +11,7 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.PeriodReportStatus;
 
@@ -131,6 +132,6 @@ final class PeriodReportViewBuilder {
   }
 
   private String name(PersonId person) {
-    return request.data().names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(request.data().names(), person);
   }
 }

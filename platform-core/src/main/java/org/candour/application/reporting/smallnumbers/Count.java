@@ -2,6 +2,7 @@ package org.candour.application.reporting.smallnumbers;
 
 import java.util.OptionalLong;
 import org.candour.document.chart.StackedBars;
+import org.candour.domain.rule.Plural;
 
 /**
  * A count as a reader may see it.
@@ -36,5 +37,13 @@ public record Count(OptionalLong value, boolean few) {
     return withheld()
         ? StackedBars.Part.withheld(series)
         : new StackedBars.Part(series, (double) value.getAsLong(), text());
+  }
+
+  /** Writes it with its noun. A withheld count that is not known to be small becomes "some". */
+  public String withNoun(String noun) {
+    if (withheld()) {
+      return (few() ? text() : "some") + " " + noun + "s";
+    }
+    return Plural.count(value().getAsLong(), noun);
   }
 }

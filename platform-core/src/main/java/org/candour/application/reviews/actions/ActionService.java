@@ -96,10 +96,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
           return new CommandRunner.Written<>(
               found(context.request(), reference, command.action()).orElseThrow(), reference);
         },
-        where ->
-            view(user, where, command.action())
-                .<Outcome<ActionView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("action")));
+        where -> view(user, where, command.action()));
   }
 
   private static void report(
@@ -110,7 +107,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
             .caseOf(reference)
             .flatMap(new ActionAccessPolicy(context.request())::visibleIn)
             .filter(visibleActions -> visibleActions.plan().action(command.action()).isPresent())
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+            .orElseThrow(() -> RollbackException.notFound("case"));
     new CaseCommandHandler(context)
         .append(
             seen.row(),

@@ -8,6 +8,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
 
@@ -73,7 +74,7 @@ public record ActionView(
 
   /** Returns a person's display name. */
   public String name(PersonId person) {
-    return names.getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(names, person);
   }
 
   /** Returns the owning agency, preceded by the responsible person if there is one. */

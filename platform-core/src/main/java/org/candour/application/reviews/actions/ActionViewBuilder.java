@@ -1,6 +1,5 @@
 package org.candour.application.reviews.actions;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.Update;
-import org.candour.engine.validation.KnownEntry;
 
 /** Builds the {@link ActionView}s for a user. */
 record ActionViewBuilder(RequestContext request) {
@@ -55,11 +53,9 @@ record ActionViewBuilder(RequestContext request) {
 
   private static List<String> evidence(
       ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
-    return KnownEntry.upTo(Instant.MAX, seen.caseFile().journal()).stream()
-        .filter(KnownEntry::isActive)
-        .map(KnownEntry::event)
-        .filter(FileAttached.class::isInstance)
-        .map(FileAttached.class::cast)
+    return seen.caseFile()
+        .journal()
+        .active(FileAttached.class)
         .filter(
             file ->
                 file.of().equals(Optional.of(new ReviewStepKey(action.review(), action.action()))))

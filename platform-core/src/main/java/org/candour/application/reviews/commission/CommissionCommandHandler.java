@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommissionCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.request.CommandContext;
@@ -46,7 +45,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             .review(command.review())
             .orElseThrow(
                 () ->
-                    refusal(
+                    RollbackException.refused(
                         Reason.integrity(
                             "review", "This review has no reviewer to appoint or pay.")));
     if (command instanceof CommissionCommand.AppointReviewer appoint) {
@@ -84,7 +83,8 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     Optional<String> address =
         command.address().map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
     if (address.filter(typed -> !WorkEmailAddress.isValid(typed)).isPresent()) {
-      throw refusal(Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
+      throw RollbackException.refused(
+          Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
     }
     Map<String, Value> answers = new HashMap<>(command.answers());
     answers.putAll(text(CommissionEvent.NAME, Optional.of(command.name())));
@@ -102,7 +102,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             .candidate(command.candidate())
             .orElseThrow(
                 () ->
-                    refusal(
+                    RollbackException.refused(
                         Reason.integrity(
                             "candidate", "That is not one of this review’s candidates.")));
     Map<String, Value> given = new HashMap<>(command.answers());
@@ -116,7 +116,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
         new ReviewerEnroller(context)
             .enrol(candidate.name(), candidate.address(), role, command.handOver());
     if (Engine.access(opened.caseFile()).excluded().containsKey(enrolled.person())) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.integrity("candidate", "This person cannot be given access to this case.")
               .withRemedy("The business unit can check who has a conflict of interest."));
     }
@@ -125,7 +125,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             other ->
                 other.standing() != CommissionView.Standing.ENDED
                     && other.person().equals(Optional.of(enrolled.person())))) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.integrity("candidate", "This person is already appointed to this review."));
     }
     if (!InvitedPerson.isProvisional(enrolled.person())) {
@@ -137,7 +137,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
   private void ask(CommissionCommand.AskReviewer command, CommissionView.OfReview review) {
     if (!new CaseVisibilityFilter(opened.caseFile(), opened.assessment(), context.person())
         .reads(review.id())) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.authority("Only people who can read the whole review can write to its reviewer.")
               .withRemedy("Ask the business unit to send your request."));
     }
@@ -187,7 +187,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             .map(this::reason)
             .toList();
     if (!breaches.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(breaches));
+      throw RollbackException.refused(breaches);
     }
     return added.get(0).sequence();
   }
@@ -205,9 +205,5 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
         .filter(typed -> !typed.isEmpty())
         .<Map<String, Value>>map(typed -> Map.of(key, new Value.Text(typed)))
         .orElse(Map.of());
-  }
-
-  private static RollbackException refusal(Reason reason) {
-    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 }

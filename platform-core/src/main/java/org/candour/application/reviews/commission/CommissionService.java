@@ -2,7 +2,6 @@ package org.candour.application.reviews.commission;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.Outcome;
@@ -35,20 +34,15 @@ public record CommissionService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.of(reference),
         context -> {
-          RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(reference);
+          RequestContext.OpenedCase opened = context.openCase(reference);
           Optional<IssuedInvitationLink> link =
               new CommissionCommandHandler(context, opened).handle(command);
           CommandContext after = context.reloaded();
           return new CommandRunner.Written<>(
-              new CommissionViewBuilder(
-                      after.request(), new CaseCommandHandler(after).find(reference))
-                  .build(link),
+              new CommissionViewBuilder(after.request(), after.openCase(reference)).build(link),
               opened.row().reference());
         },
-        where ->
-            view(user, where)
-                .<Outcome<CommissionView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("case")));
+        where -> view(user, where));
   }
 
   /**

@@ -18,6 +18,7 @@ import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Authority;
@@ -89,7 +90,7 @@ public record ContactService(QueryRunner queries) {
             person ->
                 new Option(
                     person.value(),
-                    names.getOrDefault(person.value(), person.value())
+                    PersonNames.nameOf(names, person)
                         + ", "
                         + CapacityFormatter.of(
                             person, data, request.caller().framework(), authority.day())))

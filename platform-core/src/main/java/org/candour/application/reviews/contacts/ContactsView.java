@@ -1,6 +1,5 @@
 package org.candour.application.reviews.contacts;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +9,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
@@ -20,6 +20,7 @@ import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.SignificantDate;
 import org.candour.engine.contacts.StepContacts;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -87,8 +88,8 @@ public record ContactsView(
 
   /** Returns every contact with a person, newest first. */
   public List<KnownEntry> log(Contact person) {
-    return KnownEntry.upTo(Instant.MAX, caseView.history()).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(caseView.history())
+        .active()
         .filter(
             known ->
                 known.event() instanceof ContactEvent.ContactMade
@@ -117,7 +118,7 @@ public record ContactsView(
 
   /** Returns a user's name. */
   public String name(PersonId person) {
-    return caseView.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(caseView.names(), person);
   }
 
   /** Whether anything can still be recorded. */

@@ -68,23 +68,20 @@ public record DocumentService(
         Optional.of(reference),
         context -> {
           CaseCommandHandler handler = new CaseCommandHandler(context);
-          RequestContext.OpenedCase opened = handler.find(reference);
+          RequestContext.OpenedCase opened = context.openCase(reference);
           if (new DocumentsViewBuilder(context.request(), opened)
               .build()
               .find(command.review(), command.document())
               .isEmpty()) {
-            throw new RollbackException(new Outcome.NotFound<>("document"));
+            throw RollbackException.notFound("document");
           }
           handler.append(
               opened.row(), opened.journal(), List.of(eventFor(command, context.caller())));
           return new CommandRunner.Written<>(
-              new DocumentsViewBuilder(context.request(), handler.find(reference)).build(),
+              new DocumentsViewBuilder(context.request(), context.openCase(reference)).build(),
               opened.row().reference());
         },
-        where ->
-            view(user, where)
-                .<Outcome<DocumentsView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("case")));
+        where -> view(user, where));
   }
 
   private static JournalEvent eventFor(CommentCommand command, Caller caller) {

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.documents;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
@@ -25,6 +25,7 @@ import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -48,7 +49,7 @@ final class DocumentsViewBuilder {
             .filter(sequence -> !view.partly().contains(sequence))
             .collect(Collectors.toSet());
     this.readable =
-        KnownEntry.upTo(Instant.MAX, opened.journal().entries()).stream()
+        Journal.of(opened.journal().entries()).known().stream()
             .filter(known -> visible.contains(known.sequence()))
             .toList();
     for (FileView file : AttachmentService.files(request, opened.row().id(), view.history())) {
@@ -197,6 +198,6 @@ final class DocumentsViewBuilder {
   }
 
   private String name(PersonId person) {
-    return request.data().names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(request.data().names(), person);
   }
 }

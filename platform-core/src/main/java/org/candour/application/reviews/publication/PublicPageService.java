@@ -34,6 +34,7 @@ import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -171,7 +172,7 @@ public class PublicPageService {
         setting(request.partnership(), request.tx())
             .map(
                 on ->
-                    request.data().names().getOrDefault(on.by().value(), "the business unit")
+                    PersonNames.nameOf(request.data().names(), on.by(), "the business unit")
                         + " on "
                         + LondonTime.format(LondonTime.dayOf(on.since()))),
         !SandboxId.isSandbox(request.partnership()),

@@ -124,10 +124,7 @@ public class PublicationService {
         options,
         Optional.of(reference),
         context -> write(context, reference, command, before, texts, copies),
-        where ->
-            viewWithoutSearch(user, where)
-                .<Outcome<PublicationView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("publication")));
+        where -> viewWithoutSearch(user, where));
   }
 
   private List<ReleaseRow.PublicFile> copyFiles(
@@ -165,7 +162,7 @@ public class PublicationService {
       Map<String, InspectedText> texts,
       List<ReleaseRow.PublicFile> copies) {
     CaseCommandHandler cases = new CaseCommandHandler(context);
-    RequestContext.OpenedCase opened = cases.find(reference);
+    RequestContext.OpenedCase opened = context.openCase(reference);
     PublicationView now =
         new PublicationViewBuilder(context.request(), opened)
             .build()
@@ -200,7 +197,7 @@ public class PublicationService {
           .ifPresent(row -> releases.save(context.partnership(), row.asWithdrawn(context.now())));
     }
     return new CommandRunner.Written<>(
-        new PublicationViewBuilder(context.request(), cases.find(reference))
+        new PublicationViewBuilder(context.request(), context.openCase(reference))
             .build()
             .orElseThrow(PublicationService::notFound),
         opened.row().reference());
@@ -245,6 +242,6 @@ public class PublicationService {
   }
 
   private static RollbackException notFound() {
-    return new RollbackException(new Outcome.NotFound<>("publication"));
+    return RollbackException.notFound("publication");
   }
 }

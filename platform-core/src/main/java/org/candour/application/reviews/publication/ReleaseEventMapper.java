@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
@@ -200,6 +199,6 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
   }
 
   static RollbackException refusal(List<Reason> reasons) {
-    return new RollbackException(new Outcome.Refused<>(reasons));
+    return RollbackException.refused(reasons);
   }
 }

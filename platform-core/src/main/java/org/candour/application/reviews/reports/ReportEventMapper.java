@@ -106,6 +106,6 @@ record ReportEventMapper(ReportView report) {
   }
 
   private static RollbackException refusal(List<Reason> reasons) {
-    return new RollbackException(new Outcome.Refused<>(reasons));
+    return RollbackException.refused(reasons);
   }
 }

@@ -81,35 +81,27 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
    */
   public Outcome<ReportView> execute(
       TenantUser user, String reference, ReportCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          CaseCommandHandler handler = new CaseCommandHandler(context);
-          RequestContext.OpenedCase opened = handler.find(reference);
+        (context, opened) -> {
           ReportView before = require(context.request(), opened, command.review());
           List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
-          if (events.isEmpty()) {
-            return new CommandRunner.Written<>(before, opened.row().reference());
-          }
-          handler.append(opened.row(), opened.journal(), events);
-          return new CommandRunner.Written<>(
-              require(context.request(), handler.find(reference), command.review()),
-              opened.row().reference());
+          return require(
+              context.request(),
+              new CaseCommandHandler(context).appendAndReload(opened, events),
+              command.review());
         },
-        where ->
-            view(user, where, command.review())
-                .<Outcome<ReportView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("report")));
+        () -> view(user, reference, command.review()));
   }
 
   private static ReportView require(
       RequestContext request, RequestContext.OpenedCase opened, String review) {
     return new ReportViewBuilder(request, opened)
         .of(review)
-        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("report")));
+        .orElseThrow(() -> RollbackException.notFound("report"));
   }
 
   /** Returns the reports that the user has to sign off or change. */

@@ -10,6 +10,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.reports.ReportStatus;
@@ -96,7 +97,7 @@ public record ReportView(
   }
 
   public String nameOf(PersonId person) {
-    return caseView.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(caseView.names(), person);
   }
 
   /** Returns the sequence number that identifies the submitted version. */

@@ -20,9 +20,11 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** The answers and attendance of one review, with corrections applied, for reports and letters. */
@@ -64,8 +66,7 @@ public final class ReviewRecord {
         view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList();
     this.family =
         Family.of(journal, Instant.MAX).withFacts(view.assessment().facts(), view.framework());
-    this.entries =
-        KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::isActive).toList();
+    this.entries = Journal.of(journal).active().toList();
   }
 
   /** Reads a review as it is now. */
@@ -180,6 +181,6 @@ public final class ReviewRecord {
   }
 
   String personName(PersonId person) {
-    return view.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(view.names(), person);
   }
 }

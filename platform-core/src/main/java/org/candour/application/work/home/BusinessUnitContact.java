@@ -8,6 +8,7 @@ import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
@@ -43,7 +44,7 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
         .map(
             person ->
                 new BusinessUnitContact(
-                    data.names().getOrDefault(person.value(), person.value()),
+                    PersonNames.nameOf(data.names(), person),
                     CapacityFormatter.of(
                         person,
                         data,

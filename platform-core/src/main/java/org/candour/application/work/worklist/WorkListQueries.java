@@ -31,6 +31,7 @@ import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 
@@ -229,7 +230,7 @@ public record WorkListQueries(RequestContext request) {
             row ->
                 new ListRows.RequestRow(
                     row.caseReference(),
-                    names.getOrDefault(row.person().value(), row.person().value()),
+                    PersonNames.nameOf(names, row.person()),
                     new AtInstant(row.askedAt())))
         .toList();
   }

@@ -1,6 +1,7 @@
 package org.candour.domain.quorum.vote;
 
 import java.util.List;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -17,7 +18,7 @@ public record Unanimity(Electorate electorate) implements Voting {
           VoteVerdict.State.DISAGREEMENT,
           "No agreement: "
               + Sentence.and(against)
-              + (against.size() == 1 ? " disagrees. " : " disagree. ")
+              + Plural.choose(against.size(), " disagrees. ", " disagree. ")
               + tally.summary());
     }
     return agreed(tally)

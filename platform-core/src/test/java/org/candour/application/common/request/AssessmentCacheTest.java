@@ -28,7 +28,7 @@ class AssessmentCacheTest {
   private AssessmentCache cache = new AssessmentCache(LIMIT, AssessmentCache.LIFETIME);
 
   private static CaseInputs inputs(int valueBytes) {
-    ByteString head = PartnershipData.Journal.empty().head();
+    ByteString head = PartnershipData.StoredJournal.empty().head();
     StoredValue value =
         StoredValue.of("value", "case", 1, head, ByteString.of(new byte[valueBytes]));
     return new CaseInputs(

@@ -643,7 +643,7 @@ class RetentionRulesTest {
                 Optional.empty(),
                 context -> {
                   CaseCommandHandler cases = new CaseCommandHandler(context);
-                  RequestContext.OpenedCase opened = cases.find(decided.reference());
+                  RequestContext.OpenedCase opened = context.openCase(decided.reference());
                   cases.erase(
                       opened.row(),
                       opened.journal(),
@@ -651,7 +651,7 @@ class RetentionRulesTest {
                           new RetentionEvent.RetentionEnded(Optional.empty(), Optional.empty())));
                   return new CommandRunner.Written<>("erased", "retention");
                 },
-                Outcome.Done::new));
+                Optional::of));
     RetainedRecordId meeting = new RetainedRecordId.Meeting("panel", decided.meeting());
     done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     unit.casework().erasureCleanup().run(db.here());

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
@@ -27,7 +28,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.messaging.mail.EmailAvailability;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
 

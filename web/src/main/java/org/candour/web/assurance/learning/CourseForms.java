@@ -12,6 +12,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.learning.Themes;
+import org.candour.domain.rule.Plural;
 import org.candour.web.cases.CommandForm;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.CheckboxGroup;
@@ -129,7 +130,7 @@ final class CourseForms {
 
     @Override
     public List<String> notes() {
-      String people = survey.outstanding() + (survey.outstanding() == 1 ? " person" : " people");
+      String people = Plural.count(survey.outstanding(), "person", "people");
       return Stream.concat(
               Stream.of(
                   (emailed
@@ -137,7 +138,7 @@ final class CourseForms {
                               + people
                               + " a link that works once, without signing in."
                           : "Email is not set up, so we will show you a link for "
-                              + (survey.outstanding() == 1 ? "" : "each of ")
+                              + Plural.choose(survey.outstanding(), "", "each of ")
                               + people
                               + ", to send yourself.")
                       + " They are asked:"),

@@ -18,6 +18,7 @@ import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.form.TextInput;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -29,7 +30,6 @@ import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
-import org.candour.web.messaging.mail.EmailAvailability;
 import org.jspecify.annotations.Nullable;
 
 /** The partnership's Learning pages: findings, bulletins and learning events. */

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.UUID;
 import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.web.common.Link;
@@ -100,6 +101,6 @@ public record SamplesPage(
   }
 
   static String cases(int number) {
-    return number == 1 ? "1 case" : number + " cases";
+    return Plural.count(number, "case");
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.common.Link;
@@ -130,16 +131,12 @@ public record ScrutinyHomePage(
             ? "No recommendations made"
             : unanswered == 0
                 ? "All recommendations answered"
-                : unanswered
-                    + (unanswered == 1 ? " recommendation" : " recommendations")
-                    + " unanswered");
+                : Plural.count(unanswered, "recommendation") + " unanswered");
   }
 
   static String due(ScrutinyWorkspace.Task task, LocalDate today) {
     if (task.workingDaysLate() > 0) {
-      return task.workingDaysLate()
-          + (task.workingDaysLate() == 1 ? " working day" : " working days")
-          + " overdue";
+      return Plural.count(task.workingDaysLate(), "working day") + " overdue";
     }
     return task.due()
         .map(

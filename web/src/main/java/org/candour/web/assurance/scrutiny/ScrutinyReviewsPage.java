@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.ScrutinyConcern;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
@@ -103,6 +104,6 @@ public record ScrutinyReviewsPage(
   }
 
   private static String days(long days) {
-    return days == 1 ? "1 day" : days + " days";
+    return Plural.count(days, "day");
   }
 }

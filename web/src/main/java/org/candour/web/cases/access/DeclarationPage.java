@@ -8,6 +8,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
@@ -54,7 +55,7 @@ public record DeclarationPage(
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(
         CaseHeader.name(view),
-        other.map(person -> view.names().getOrDefault(person.value(), person.value())).orElse(""),
+        other.map(person -> PersonNames.nameOf(view.names(), person)).orElse(""),
         names,
         view.assessment().reviews().stream().map(r -> review(r, view)).toList(),
         other

@@ -13,6 +13,7 @@ import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.common.request.ListRows;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
@@ -178,8 +179,7 @@ public record ChronologySection(
     long unstated = chronology.gap().map(CaseChronology.Gap::unstated).orElse(0L);
     if (unstated > 0) {
       notes.add(
-          unstated
-              + (unstated == 1 ? " event in that time does" : " events in that time do")
+          Plural.count(unstated, "event in that time does", "events in that time do")
               + " not say whether "
               + chronology.subject()
               + " was seen.");
@@ -187,8 +187,7 @@ public record ChronologySection(
     long undated = chronology.events().stream().filter(event -> event.day().isEmpty()).count();
     if (undated > 0) {
       notes.add(
-          undated
-              + (undated == 1 ? " event has no date and is" : " events have no date and are")
+          Plural.count(undated, "event has no date and is", "events have no date and are")
               + " not on the chart.");
     }
     return notes;

@@ -1,6 +1,5 @@
 package org.candour.web.cases.overview;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +28,7 @@ import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
@@ -237,8 +237,8 @@ public record LimitedCasePage(
   }
 
   private static List<Link> sent(CaseView view, String base) {
-    return KnownEntry.upTo(Instant.MAX, view.history()).stream()
-        .filter(KnownEntry::isActive)
+    return Journal.of(view.history())
+        .active()
         .filter(known -> isOwn(known.entry(), view.caller()))
         .map(
             known ->

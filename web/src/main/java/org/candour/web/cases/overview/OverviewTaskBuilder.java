@@ -10,6 +10,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer.Act;
@@ -125,7 +126,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
     boolean mine = chair.isEmpty() && view.caller().inBusinessUnit();
     String owner =
         chair
-            .map(person -> view.names().getOrDefault(person.value(), "the chair"))
+            .map(person -> PersonNames.nameOf(view.names(), person, "the chair"))
             .orElse("the business unit");
     return Optional.of(
         task(

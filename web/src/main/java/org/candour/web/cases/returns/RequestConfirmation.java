@@ -6,6 +6,7 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.RequestReceipt;
 import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
@@ -77,7 +78,7 @@ public record RequestConfirmation(
   }
 
   private static String agencies(long count) {
-    return count + (count == 1 ? " agency" : " agencies");
+    return Plural.count(count, "agency", "agencies");
   }
 
   private static String note(RequestReceipt receipt) {

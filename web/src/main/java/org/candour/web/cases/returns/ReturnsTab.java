@@ -11,21 +11,20 @@ import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.admin.SandboxId;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.PageResponses;
-import org.eclipse.microprofile.config.Config;
 
 /** Renders the Returns tab, which is also the answer to a request or a chase. */
 @ApplicationScoped
 public class ReturnsTab {
   @Inject ReturnRequestService returnRequestService;
   @Inject ReturnService returnService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   /** Returns whether this user's partnership sends emails. A practice area never does. */
   public boolean sendsEmail(Caller caller) {
-    return config.getOptionalValue("candour.mail.host", String.class).isPresent()
-        && !SandboxId.isSandbox(caller.user().partnership());
+    return email.hasServer() && !SandboxId.isSandbox(caller.user().partnership());
   }
 
   Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {

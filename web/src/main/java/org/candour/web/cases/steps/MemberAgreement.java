@@ -11,6 +11,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.StepStatus;
 
@@ -68,7 +69,7 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
         .forEach(
             entry ->
                 sentences.add(
-                    view.names().getOrDefault(entry.metadata().by().person().value(), "A member")
+                    PersonNames.nameOf(view.names(), entry.metadata().by().person(), "A member")
                         + ". "
                         + view.formatter().of(entry).title()
                         + "."));

@@ -8,9 +8,10 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.FormattedEntry;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -79,7 +80,7 @@ public record RecordConfirmationPage(
         name(view, entry.metadata().by().person())
             + " on "
             + LondonTime.format(entry.metadata().recorded()),
-        KnownEntry.upTo(java.time.Instant.MAX, view.history()).stream()
+        Journal.of(view.history()).asOf(java.time.Instant.MAX).known().stream()
             .anyMatch(known -> known.sequence() == entry.sequence() && known.awaitsConfirmation()),
         view.assessment().findings().stream()
             .filter(finding -> finding.sequence() == entry.sequence())
@@ -123,7 +124,7 @@ public record RecordConfirmationPage(
   }
 
   private static String name(CaseView view, PersonId person) {
-    return view.names().getOrDefault(person.value(), "A person whose details have been erased");
+    return PersonNames.nameOf(view.names(), person, "A person whose details have been erased");
   }
 
   private static Present present(CaseView view, Sitting sitting, Attendee attendee) {

@@ -20,6 +20,7 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportService;
@@ -47,7 +48,6 @@ import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingTaskLinks;
 import org.candour.web.reviews.reports.ReportSummary;
-import org.eclipse.microprofile.config.Config;
 
 /** Serves the form for each action on a step of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/{act}")
@@ -65,7 +65,7 @@ public class StepController extends AbstractController {
   @Inject ReportService reportService;
   @Inject CaseService caseService;
   @Inject NoticeService noticeService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   /** The review id; empty for a duty of the case itself. */
   @PathParam("review")
@@ -262,7 +262,7 @@ public class StepController extends AbstractController {
 
   /** Returns the notice panel, which is empty if this installation sends no email. */
   private NoticePanel notice(CaseView view) {
-    boolean sends = config.getOptionalValue("candour.mail.host", String.class).isPresent();
+    boolean sends = email.hasServer();
     return sends && act.equals(DO)
         ? noticeService.of(view.caller().user(), reference).stream()
             .flatMap(List::stream)

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -69,7 +70,7 @@ public record ConcurrentEditNotice(
   private static ConcurrentEditNotice of(
       JournalEntry entry, CaseView view, String href, FormData formData) {
     boolean own = entry.metadata().by().person().equals(view.caller().user().person());
-    String name = view.names().getOrDefault(entry.metadata().by().person().value(), "Another user");
+    String name = PersonNames.nameOf(view.names(), entry.metadata().by().person(), "Another user");
     return new ConcurrentEditNotice(
         own ? "You" : name,
         view.formatter().title(entry),

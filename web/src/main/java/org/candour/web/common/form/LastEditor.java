@@ -1,6 +1,7 @@
 package org.candour.web.common.form;
 
 import org.candour.application.cases.CaseView;
+import org.candour.domain.tenancy.PersonNames;
 
 /** Finds who last recorded a fact of a case. */
 public record LastEditor(CaseView view) {
@@ -14,7 +15,7 @@ public record LastEditor(CaseView view) {
             person ->
                 person.equals(view.caller().user().person())
                     ? "You"
-                    : view.names().getOrDefault(person.value(), "Another user"))
+                    : PersonNames.nameOf(view.names(), person, "Another user"))
         .orElse("Another user");
   }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.imports.ImportPreview.RowMessage;
+import org.candour.domain.rule.Plural;
 
 /**
  * Messages about rows, with each message stated once for all the rows of a sheet that share it.
@@ -39,7 +40,7 @@ public record RowReport(List<Line> lines, int unlisted) {
             lines.add(
                 new Line(
                     (nameSheets ? "“" + key.sheet() + "”, row" : "Row")
-                        + (rows.size() == 1 ? " " : "s ")
+                        + Plural.choose(rows.size(), " ", "s ")
                         + ranges(rows),
                     key.message())));
     return new RowReport(lines, unlisted);

@@ -90,6 +90,7 @@ public class TemplateRenderer {
             ROOT + "form/controls.vm",
             ROOT + "form/fields.vm",
             ROOT + "documents/parts.vm",
+            ROOT + "erasure/parts.vm",
             ROOT + "family/parts.vm",
             ROOT + "contacts/parts.vm",
             ROOT + "history/parts.vm",

@@ -23,6 +23,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.common.form.AnswerLine;
@@ -91,7 +92,7 @@ record BallotFields(
   }
 
   private String name(Attendee a) {
-    return meeting.names().getOrDefault(a.person().value(), a.shownAs());
+    return PersonNames.nameOf(meeting.names(), a.person(), a.shownAs());
   }
 
   /** Returns the framework's voting rule as text. */

@@ -19,6 +19,7 @@ import org.candour.application.common.command.PackCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
@@ -31,7 +32,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.messaging.mail.EmailAvailability;
 
 /** Lists, creates, shows and sends the packs of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs")

@@ -3,6 +3,7 @@ package org.candour.web.meetings.packs;
 import java.util.List;
 import org.candour.application.meetings.packs.PackCover;
 import org.candour.application.meetings.packs.PackListView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.ReasonView;
@@ -59,6 +60,6 @@ public record PacksPage(
   }
 
   static String pages(int pages) {
-    return pages == 1 ? "1 page" : pages + " pages";
+    return Plural.count(pages, "page");
   }
 }

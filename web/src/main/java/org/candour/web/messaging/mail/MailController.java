@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.MailCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
 import org.candour.web.common.AbstractController;

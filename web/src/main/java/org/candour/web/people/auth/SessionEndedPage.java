@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.people.auth.SessionLimits;
+import org.candour.domain.rule.Plural;
 
 /**
  * View model for the page that explains why a session ended and what happened to a form posted
@@ -35,7 +36,7 @@ public record SessionEndedPage(String idle, String longest, String kept, String 
 
   private static void add(List<String> parts, long count, String unit) {
     if (count > 0) {
-      parts.add(count + " " + unit + (count == 1 ? "" : "s"));
+      parts.add(Plural.count(count, unit));
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.Locale;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
@@ -29,7 +30,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.imports.ImportFlow;
 import org.candour.web.common.imports.ImportPage;
 import org.candour.web.people.InvitationLinkPage;
-import org.eclipse.microprofile.config.Config;
 
 /** Imports organisations and their contacts from a spreadsheet or Word table. */
 @Path("p/{partnership}/organisations/import")
@@ -39,7 +39,7 @@ public class DirectoryImportController extends AbstractController {
   private static final String TITLE = "Import organisations";
 
   @Inject OrganisationService organisationService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   /** View model of a finished import. It is not a redirect, because links are shown only once. */
   public record ImportedPage(List<InvitationLinkPage> links, String directory) {}
@@ -73,7 +73,7 @@ public class DirectoryImportController extends AbstractController {
 
   private ImportFlow flow(Caller caller) {
     String directory = OrganisationsController.url(caller);
-    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    boolean handOver = !email.hasServer();
     return new ImportFlow(
         organisationService.importer(caller.user(), handOver).orElseThrow(NotFoundException::new),
         new ImportPage.Wording(

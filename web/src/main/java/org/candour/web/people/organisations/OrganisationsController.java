@@ -20,6 +20,7 @@ import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
@@ -38,7 +39,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.people.InvitationLinkPage;
 import org.candour.web.people.PeopleUrls;
-import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of named organisations. The business unit changes it; the scrutineer reads it. */
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class OrganisationsController extends AbstractController {
   @Inject OrganisationService organisationService;
-  @Inject Config config;
+  @Inject EmailAvailability email;
 
   @Context
   @SuppressWarnings("NullAway.Init")
@@ -258,7 +258,7 @@ public class OrganisationsController extends AbstractController {
   }
 
   private boolean hasMailServer() {
-    return config.getOptionalValue("candour.mail.host", String.class).isPresent();
+    return email.hasServer();
   }
 
   private DirectoryView open() {

@@ -10,6 +10,7 @@ import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Plural;
 import org.candour.web.common.Link;
 import org.candour.web.policy.parts.OpenDraft;
 
@@ -43,9 +44,7 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
       int others = lines.size() - 1;
       return new Revision(
           undone ? "Earlier change undone" : title,
-          undone || others < 1
-              ? ""
-              : "With " + others + (others == 1 ? " related change" : " related changes"),
+          undone || others < 1 ? "" : "With " + Plural.count(others, "related change"),
           undone,
           draft.url() + "/undo",
           draft.revisionToken(row.revision()),

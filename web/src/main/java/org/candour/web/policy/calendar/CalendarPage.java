@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureView;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.calendar.Closure;
 
@@ -66,8 +67,8 @@ public record CalendarPage(
   private static Row row(Closure closure, ClosureView view, Caller caller) {
     EntryMetadata entryMetadata = closure.asked().orElse(closure.entry()).metadata();
     String name =
-        view.names()
-            .getOrDefault(entryMetadata.by().person().value(), entryMetadata.by().capacity());
+        PersonNames.nameOf(
+            view.names(), entryMetadata.by().person(), entryMetadata.by().capacity());
     return new Row(
         CalendarUrls.formatDays(closure.from(), closure.until()),
         closure.name(),

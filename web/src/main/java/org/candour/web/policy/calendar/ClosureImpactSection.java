@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.calendar.MovedDate;
@@ -153,11 +154,10 @@ public record ClosureImpactSection(
       return "No deadlines will change in any live case.";
     }
     int dates = impact.moved().size();
-    return (dates == 1 ? "1 deadline will change, in " : dates + " deadlines will change, in ")
+    return Plural.count(dates, "deadline will change, in ", "deadlines will change, in ")
         + impact.affectedCases()
         + " of "
-        + impact.cases()
-        + (impact.cases() == 1 ? " live case." : " live cases.");
+        + Plural.count(impact.cases(), "live case.", "live cases.");
   }
 
   private static Row row(ClosureImpact.Moved moved, Caller caller) {

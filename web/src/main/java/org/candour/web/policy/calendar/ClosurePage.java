@@ -6,6 +6,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
 import org.candour.application.policy.calendar.ClosureView;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.calendar.Closure;
 import org.candour.web.common.form.ErrorSummary;
@@ -55,7 +56,7 @@ public record ClosurePage(
         CalendarUrls.all(caller),
         CalendarUrls.formatDays(closure.from(), closure.until()),
         closure.name(),
-        view.names().getOrDefault(asked.by().person().value(), asked.by().capacity())
+        PersonNames.nameOf(view.names(), asked.by().person(), asked.by().capacity())
             + ", "
             + LondonTime.format(LondonTime.dayOf(asked.recorded())),
         impact.opens(),

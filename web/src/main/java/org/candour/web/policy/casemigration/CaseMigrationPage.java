@@ -7,6 +7,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.policy.casemigration.CaseMigrationView;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.policy.casemigration.DryRunView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.common.Pager;
 import org.candour.web.common.form.ErrorSummary;
@@ -129,7 +130,7 @@ public record CaseMigrationPage(
         (running
                 ? move.moved() + " of " + DryRunChangeLine.cases(all) + " moved so far."
                 : DryRunChangeLine.cases(move.moved())
-                    + (move.moved() == 1 ? " was" : " were")
+                    + Plural.choose(move.moved(), " was", " were")
                     + " moved to this version."
                     + (move.stopped() > 0
                         ? " The move was stopped with "
@@ -147,9 +148,10 @@ public record CaseMigrationPage(
         others > 0
             ? DryRunChangeLine.cases(others)
                 + " that you cannot see "
-                + (others == 1
-                    ? "also stays on its current version."
-                    : "also stay on their current version.")
+                + Plural.choose(
+                    others,
+                    "also stays on its current version.",
+                    "also stay on their current version.")
             : "");
   }
 }

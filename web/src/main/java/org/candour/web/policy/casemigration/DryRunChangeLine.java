@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.policy.casemigration.DryRunView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -46,7 +47,7 @@ public record DryRunChangeLine(
 
   /** Formats a number of cases. */
   static String cases(long count) {
-    return count == 1 ? "1 case" : count + " cases";
+    return Plural.count(count, "case");
   }
 
   private static CaseLine line(DryRunView.TriedCase triedCase, String base) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.policy.casemigration.DryRunView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.AtInstant;
 
 /**
@@ -82,9 +83,8 @@ public record DryRunPage(
     if (view.there() > 0) {
       counts.add(
           DryRunChangeLine.cases(view.there())
-              + (view.there() == 1
-                  ? " already follows this version."
-                  : " already follow this version."));
+              + Plural.choose(
+                  view.there(), " already follows this version.", " already follow this version."));
     }
     if (view.others() > 0) {
       counts.add(

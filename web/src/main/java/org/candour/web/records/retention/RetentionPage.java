@@ -7,6 +7,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.retention.RetentionView;
+import org.candour.domain.rule.Plural;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -94,6 +95,6 @@ public record RetentionPage(
   }
 
   private static String counted(int count, String what) {
-    return count + " " + what + (count == 1 ? "" : "s");
+    return Plural.count(count, what);
   }
 }

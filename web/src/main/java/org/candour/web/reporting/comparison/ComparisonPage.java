@@ -10,6 +10,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.comparison.Years;
 import org.candour.document.chart.Chart;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -74,7 +75,7 @@ public record ComparisonPage(
                 count ->
                     new Question.Pick(
                         Integer.toString(count),
-                        count == 1 ? "1 year" : count + " years",
+                        Plural.count(count, "year"),
                         count == years.count()))
             .toList(),
         List.of(

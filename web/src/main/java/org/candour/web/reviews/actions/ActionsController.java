@@ -15,6 +15,7 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.journal.EntryBasis;
@@ -25,7 +26,6 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
-import org.candour.web.messaging.mail.EmailAvailability;
 import org.jspecify.annotations.Nullable;
 
 /** Lists actions across all cases, and as a printable report for a board. */

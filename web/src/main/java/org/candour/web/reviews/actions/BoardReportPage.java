@@ -8,6 +8,7 @@ import java.util.Map;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -42,7 +43,7 @@ public record BoardReportPage(String name, String message, List<Part> parts, Str
         actions.stream().filter(actionView -> actionView.action().isOverdue(today)).count();
     return new BoardReportPage(
         caller.framework().name(),
-        (actions.size() == 1 ? "1 action" : actions.size() + " actions")
+        Plural.count(actions.size(), "action")
             + " ("
             + criteria.which().label().toLowerCase(java.util.Locale.UK)
             + "), "

@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.documents.DocumentService;
@@ -29,7 +30,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.messaging.mail.EmailAvailability;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
 

@@ -12,6 +12,7 @@ import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -96,10 +97,7 @@ public record WorkspacePanel(
         document.document().name(),
         DocumentUrls.page(
             view.caller(), view.reference(), document.review(), document.document().id()),
-        status
-            + (comments == 0
-                ? ""
-                : ". " + comments + (comments == 1 ? " comment" : " comments") + " to answer"));
+        status + (comments == 0 ? "" : ". " + Plural.count(comments, "comment") + " to answer"));
   }
 
   private static List<Item> reading(String base, ReviewStatus review) {

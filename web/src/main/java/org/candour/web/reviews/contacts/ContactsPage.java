@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
@@ -103,10 +104,10 @@ public record ContactsPage(
     String owed =
         people == 0
             ? "No contact is owed now."
-            : "Contact is owed to " + people + (people == 1 ? " person." : " people.");
+            : "Contact is owed to " + Plural.count(people, "person.", "people.");
     return promises == 0
         ? owed
-        : owed + " " + promises + (promises == 1 ? " promise is" : " promises are") + " open.";
+        : owed + " " + Plural.count(promises, "promise is", "promises are") + " open.";
   }
 
   private static List<ContactLine> lines(ContactsView view, StepItems.ForEach list) {

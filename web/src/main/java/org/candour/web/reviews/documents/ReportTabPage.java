@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 
@@ -68,8 +69,7 @@ public record ReportTabPage(CaseHeader head, List<Review> reviews, String templa
                     + (count == 0
                         ? ""
                         : " "
-                            + count
-                            + (count == 1 ? " comment, " : " comments, ")
+                            + Plural.count(count, "comment, ", "comments, ")
                             + (document.unanswered() == 0
                                 ? "all answered."
                                 : document.unanswered() + " not answered.")))

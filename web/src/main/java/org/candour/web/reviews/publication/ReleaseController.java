@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
@@ -33,7 +34,6 @@ import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.messaging.mail.EmailAvailability;
 
 /** Handles preparing, confirming, publishing and withdrawing what one step publishes. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}")

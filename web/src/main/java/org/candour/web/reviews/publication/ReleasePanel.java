@@ -14,6 +14,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
@@ -255,7 +256,7 @@ public record ReleasePanel(
   }
 
   private static String name(CaseView view, PersonId person) {
-    return view.names().getOrDefault(person.value(), person.value());
+    return PersonNames.nameOf(view.names(), person);
   }
 
   /**

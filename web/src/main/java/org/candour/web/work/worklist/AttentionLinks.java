@@ -19,6 +19,7 @@ import org.candour.application.work.home.Attention;
 import org.candour.application.work.home.HomeView;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.ReportTask;
@@ -149,8 +150,7 @@ public class AttentionLinks {
         : List.of(
             Link.to(
                 "Confirm or decline "
-                    + waiting
-                    + (waiting == 1 ? " account" : " accounts")
+                    + Plural.count(waiting, "account")
                     + " waiting to join the partnership",
                 Urls.of("p", caller.user().partnership().value(), "people") + "#accounts"));
   }
@@ -230,10 +230,7 @@ public class AttentionLinks {
         ? List.of()
         : List.of(
             Link.to(
-                "Check "
-                    + waiting
-                    + (waiting == 1 ? " shared text" : " shared texts")
-                    + " that may identify a person",
+                "Check " + Plural.count(waiting, "shared text") + " that may identify a person",
                 Urls.of("p", caller.user().partnership().value(), "text-to-check")));
   }
 
@@ -258,7 +255,7 @@ public class AttentionLinks {
         ? List.of()
         : List.of(
             Link.to(
-                failed + (failed == 1 ? " email" : " emails") + " could not be sent",
+                Plural.count(failed, "email") + " could not be sent",
                 Urls.of("p", caller.user().partnership().value(), "mail") + "#not-sent"));
   }
 
@@ -267,9 +264,7 @@ public class AttentionLinks {
         ? List.of()
         : List.of(
             Link.to(
-                failed
-                    + (failed == 1 ? " update" : " updates")
-                    + " could not be sent to an integration",
+                Plural.count(failed, "update") + " could not be sent to an integration",
                 Urls.of("p", caller.user().partnership().value(), "callbacks") + "#not-told"));
   }
 
@@ -299,8 +294,7 @@ public class AttentionLinks {
         : List.of(
             Link.to(
                 "Finish setting up your policy: "
-                    + open
-                    + (open == 1 ? " point" : " points")
+                    + Plural.count(open, "point")
                     + " to set or confirm",
                 Urls.of("p", caller.user().partnership().value(), "policy", "tasks")));
   }

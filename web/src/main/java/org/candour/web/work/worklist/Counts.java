@@ -1,6 +1,7 @@
 package org.candour.web.work.worklist;
 
 import java.util.Locale;
+import org.candour.domain.rule.Plural;
 
 /** Formats the counts on the home page. */
 final class Counts {
@@ -18,6 +19,6 @@ final class Counts {
   }
 
   static String of(long count, long cap, String noun) {
-    return capped(count, cap) + " " + noun + (count == 1 ? "" : "s");
+    return capped(count, cap) + " " + noun + Plural.choose(count, "", "s");
   }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
@@ -17,8 +18,7 @@ public record DueLabel(String text, String urgency) {
   /** Describes a task that has no due date by how long it has waited. */
   static DueLabel waiting(LocalDate since, Instant now) {
     long days = ChronoUnit.DAYS.between(since, LondonTime.dayOf(now));
-    return new DueLabel(
-        days < 1 ? "No due date" : "Waiting " + (days == 1 ? "1 day" : days + " days"), "");
+    return new DueLabel(days < 1 ? "No due date" : "Waiting " + Plural.count(days, "day"), "");
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.List;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
@@ -53,14 +54,13 @@ public record HomeSummary(String headline, String detail) {
     if (reviews.overdueReturns() > 0) {
       parts.add(
           Counts.of(reviews.overdueReturns(), LiveReviews.ALERT_CAP, "agency return")
-              + (reviews.overdueReturns() == 1 ? " is overdue" : " are overdue"));
+              + Plural.choose(reviews.overdueReturns(), " is overdue", " are overdue"));
     }
     if (reviews.pastLimit() > 0) {
       parts.add(
           Counts.of(reviews.pastLimit(), LiveReviews.ALERT_CAP, "review")
-              + (reviews.pastLimit() == 1
-                  ? " is past its time limit"
-                  : " are past their time limits"));
+              + Plural.choose(
+                  reviews.pastLimit(), " is past its time limit", " are past their time limits"));
     }
     return parts.isEmpty() ? "" : Sentence.capitalise(Sentence.and(parts)) + ".";
   }

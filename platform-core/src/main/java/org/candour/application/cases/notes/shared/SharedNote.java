@@ -9,6 +9,8 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -37,13 +39,13 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
   /** Returns the notes that a user can see, newest first, without withdrawn or erased ones. */
   public static List<SharedNote> in(CaseView view) {
     List<SharedNote> notes = new ArrayList<>();
-    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, view.history())) {
+    for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive()
           && known.event() instanceof NoteEvent.CaseNoteAdded note
           && note.answers().getOrDefault(NoteEvent.CaseNoteAdded.TEXT, new Value.Nil()).open()
               instanceof Value.Text text) {
         Actor author = known.entry().metadata().by();
-        String name = view.names().getOrDefault(author.person().value(), author.person().value());
+        String name = PersonNames.nameOf(view.names(), author.person());
         notes.add(
             0,
             new SharedNote(

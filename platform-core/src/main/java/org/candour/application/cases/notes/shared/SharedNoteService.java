@@ -13,9 +13,9 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.request.RequestContext;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
 
 /** Adds shared notes to a case. They are journal entries, which {@link SharedNote#in} reads. */
@@ -23,28 +23,18 @@ public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
 
   public Outcome<CaseView> add(
       TenantUser user, String reference, NoteCommand.AddCaseNote command, CommandOptions options) {
-    return runner.write(
+    Value text = new Value.Text(TextInput.strip(command.text().replace("\r\n", "\n")));
+    JournalEvent note = new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, text));
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          CaseCommandHandler handler = new CaseCommandHandler(context);
-          RequestContext.OpenedCase opened = handler.find(reference);
-          Value text = new Value.Text(TextInput.strip(command.text().replace("\r\n", "\n")));
-          handler.append(
-              opened.row(),
-              opened.journal(),
-              List.of(new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, text))));
-          RequestContext.OpenedCase updated = handler.find(reference);
-
-          CaseView view = new CaseViewBuilder(context.request()).ofCase(updated, Optional.empty());
-          return new CommandRunner.Written<>(view, opened.row().reference());
-        },
-        where ->
-            new CaseService(runner, queries)
-                .view(user, where)
-                .<Outcome<CaseView>>map(Outcome.Done::new)
-                .orElseGet(() -> new Outcome.NotFound<>("case")));
+        (context, opened) ->
+            new CaseViewBuilder(context.request())
+                .ofCase(
+                    new CaseCommandHandler(context).appendAndReload(opened, List.of(note)),
+                    Optional.empty()),
+        () -> new CaseService(runner, queries).view(user, reference));
   }
 }

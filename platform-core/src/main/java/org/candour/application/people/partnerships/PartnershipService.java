@@ -1,4 +1,4 @@
-package org.candour.application;
+package org.candour.application.people.partnerships;
 
 import java.util.List;
 import java.util.Optional;

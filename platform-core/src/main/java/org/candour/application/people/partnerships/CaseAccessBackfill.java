@@ -1,4 +1,4 @@
-package org.candour.application;
+package org.candour.application.people.partnerships;
 
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,11 +23,11 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 
 /** Backfills case projections from the journals, in small batches of one transaction each. */
-record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
+public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
 
   /** Builds the access rows of cases that have none, and returns the number of cases. */
-  int backfillAccess(PartnershipId partnership) {
+  public int backfillAccess(PartnershipId partnership) {
     int done = 0;
     List<String> before = List.of();
     for (; ; ) {
@@ -47,7 +47,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
   }
 
   /** Fills in the subject of cases stored without one, and returns the number of cases. */
-  int backfillSubjects(PartnershipId partnership) {
+  public int backfillSubjects(PartnershipId partnership) {
     int done = 0;
     for (; ; ) {
       int named =
@@ -76,7 +76,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
    * Projects the progress and recommendations of cases that an earlier release opened or changed,
    * and returns the number of cases.
    */
-  int backfillProgress(PartnershipId partnership) {
+  public int backfillProgress(PartnershipId partnership) {
     int done = 0;
     String last = "";
     for (; ; ) {
@@ -109,7 +109,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
   }
 
   /** Rebuilds outdated summaries, so that the first chart after an upgrade does not have to. */
-  void backfillSummaries(PartnershipId partnership) {
+  public void backfillSummaries(PartnershipId partnership) {
     Optional<String> last = Optional.of("");
     while (last.isPresent()) {
       String after = last.get();

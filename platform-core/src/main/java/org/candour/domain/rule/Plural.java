@@ -1,0 +1,26 @@
+package org.candour.domain.rule;
+
+/** Words that depend on a number. */
+public final class Plural {
+  private Plural() {}
+
+  /** Returns "1 case" or "2 cases". */
+  public static String count(long number, String noun) {
+    return count(number, noun, noun + "s");
+  }
+
+  /** Returns "1 entry is" or "2 entries are". */
+  public static String count(long number, String singular, String plural) {
+    return number + " " + choose(number, singular, plural);
+  }
+
+  /** Returns the form that agrees with the number, such as "is" or "are". */
+  public static String choose(long number, String singular, String plural) {
+    return number == 1 ? singular : plural;
+  }
+
+  /** Returns "once", "twice" or "3 times". */
+  public static String times(long number) {
+    return number == 2 ? "twice" : choose(number, "once", number + " times");
+  }
+}

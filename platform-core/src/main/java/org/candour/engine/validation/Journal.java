@@ -1,0 +1,82 @@
+package org.candour.engine.validation;
+
+import java.time.Instant;
+import java.util.AbstractList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.stream.Stream;
+import org.candour.domain.journal.JournalEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of one journal, in order. It applies their corrections once, however often it is
+ * asked.
+ *
+ * <p>The part of a journal that one person may see is a journal of its own, and shares nothing with
+ * the whole.
+ */
+public final class Journal extends AbstractList<JournalEntry> implements RandomAccess {
+  private final List<JournalEntry> entries;
+  private volatile @Nullable List<KnownEntry> known;
+
+  private Journal(List<JournalEntry> entries) {
+    this.entries = List.copyOf(entries);
+  }
+
+  /** Returns the same instance if the entries are already a journal. */
+  public static Journal of(List<JournalEntry> entries) {
+    return entries instanceof Journal journal ? journal : new Journal(entries);
+  }
+
+  /** Returns every entry with its corrections applied. */
+  public List<KnownEntry> known() {
+    List<KnownEntry> corrected = known;
+    if (corrected == null) {
+      corrected = List.copyOf(KnownEntry.withCorrections(entries));
+      known = corrected;
+    }
+    return corrected;
+  }
+
+  /** Returns the journal as it was at an instant. */
+  public Journal asOf(Instant instant) {
+    for (int index = 0; index < entries.size(); index++) {
+      if (entries.get(index).metadata().recorded().isAfter(instant)) {
+        return new Journal(entries.subList(0, index));
+      }
+    }
+    return this;
+  }
+
+  /** Returns the entries that have effect and are not withdrawn. */
+  public Stream<KnownEntry> active() {
+    return known().stream().filter(KnownEntry::isActive);
+  }
+
+  /** Returns their events of one kind, as corrected. */
+  public <E> Stream<E> active(Class<E> kind) {
+    return active().map(KnownEntry::event).filter(kind::isInstance).map(kind::cast);
+  }
+
+  /** Finds an entry by its sequence number. */
+  public Optional<KnownEntry> find(long sequence) {
+    return known().stream().filter(entry -> entry.sequence() == sequence).findFirst();
+  }
+
+  @Override
+  public JournalEntry get(int index) {
+    return entries.get(index);
+  }
+
+  @Override
+  public int size() {
+    return entries.size();
+  }
+
+  @Override
+  public Iterator<JournalEntry> iterator() {
+    return entries.iterator();
+  }
+}
