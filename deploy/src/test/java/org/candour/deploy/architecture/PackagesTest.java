@@ -1,6 +1,7 @@
 package org.candour.deploy.architecture;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Packages are acyclic and class names are unambiguous")
 class PackagesTest {
@@ -23,17 +26,31 @@ class PackagesTest {
   }
 
   @Test
-  void no_two_class_names_differ_only_in_case() {
+  void no_two_classes_share_a_name() {
     Map<String, List<String>> byName =
         ALL.stream()
             .filter(JavaClass::isTopLevelClass)
             .filter(found -> !found.getSimpleName().equals("package-info"))
             .collect(
                 Collectors.groupingBy(
-                    found -> found.getName().toUpperCase(Locale.ROOT),
+                    found -> found.getSimpleName().toUpperCase(Locale.ROOT),
                     Collectors.mapping(JavaClass::getName, Collectors.toList())));
     assertFalse(byName.isEmpty());
     byName.values().removeIf(names -> names.size() == 1);
     assertEquals(Map.of(), byName);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"org.candour.application.", "org.candour.web.", "org.candour.api."})
+  void each_layer_has_the_same_areas(String layer) {
+    assertThat(
+            ALL.stream()
+                .map(JavaClass::getPackageName)
+                .filter(name -> name.startsWith(layer))
+                .map(name -> name.substring(layer.length()).replaceFirst("\\..*", ""))
+                .distinct())
+        .containsExactlyInAnyOrder(
+            "assurance cases common meetings messaging people policy records reporting reviews work"
+                .split(" "));
   }
 }

@@ -89,7 +89,12 @@ public record Badge(Look look, String text) {
     if (late) {
       return new Badge(Look.OVER, days == 0 ? "Overdue since today" : "Overdue by " + count(-days));
     }
-    String text = days == 0 ? "Due today" : days == 1 ? "Due tomorrow" : "Due in " + count(days);
+    String text =
+        switch (Math.toIntExact(days)) {
+          case 0 -> "Due today";
+          case 1 -> "Due tomorrow";
+          default -> "Due in " + count(days);
+        };
     return new Badge(days <= DUE_SOON_DAYS ? Look.RISK : Look.TRACK, text);
   }
 

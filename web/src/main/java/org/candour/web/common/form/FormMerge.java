@@ -60,25 +60,25 @@ public record FormMerge(
    * Returns an error for each edited field that another user has since changed to a different
    * value.
    *
-   * @param who returns the name of the user who changed a field
+   * @param editor returns the name of the user who changed a field
    */
-  public List<FieldError> conflicts(Function<Field, String> who) {
+  public List<FieldError> conflicts(Function<Field, String> editor) {
     FieldFingerprints now = current();
     FieldFingerprints then = original();
     return editedFields().stream()
         .filter(field -> !then.agrees(field.id(), now) && !now.matches(field.id(), parse(field)))
-        .map(field -> FieldError.input(beginning + field.id(), conflicts(field, who)))
+        .map(field -> FieldError.input(beginning + field.id(), conflicts(field, editor)))
         .toList();
   }
 
-  private String conflicts(Field field, Function<Field, String> who) {
+  private String conflicts(Field field, Function<Field, String> editor) {
     Value value = stored.getOrDefault(field.id(), new Value.NotKnown());
     String yours =
         parse(field)
             .value()
             .map(otherValue -> " You entered “" + field.displayText(otherValue) + "”.")
             .orElse("");
-    return who.apply(field)
+    return editor.apply(field)
         + " changed “"
         + field.label()
         + "” to “"

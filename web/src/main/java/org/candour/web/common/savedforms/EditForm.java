@@ -135,15 +135,19 @@ record EditForm(Element element, int start, int contentStart, int end) {
   /** Returns a question's answer as the page shows it. */
   String answer(String question) {
     return controlsOf(question).stream()
-        .map(
-            control ->
-                control.nameIs("select")
-                    ? control.select("option[selected]").text()
-                    : !isTicked(control)
-                        ? control.val()
-                        : control.hasAttr("checked") ? labelOf(control) : "")
+        .map(this::shownAnswer)
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(" "));
+  }
+
+  private String shownAnswer(Element control) {
+    if (control.nameIs("select")) {
+      return control.select("option[selected]").text();
+    }
+    if (isTicked(control)) {
+      return control.hasAttr("checked") ? labelOf(control) : "";
+    }
+    return control.val();
   }
 
   private String labelOf(Element control) {

@@ -100,7 +100,8 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
     Optional<String> cookie =
         form.flatMap(rawPostedForm -> saveForm(request, session, rawPostedForm));
     boolean files = form.filter(rawPostedForm -> !rawPostedForm.fileNames().isEmpty()).isPresent();
-    String formOutcome = cookie.isEmpty() ? "lost" : files ? "files" : "kept";
+    String saved = files ? "files" : "kept";
+    String formOutcome = cookie.isEmpty() ? "lost" : saved;
     Response.ResponseBuilder answer =
         Response.seeOther(URI.create("/session-ended?form=" + formOutcome));
     return cookie.map(c -> answer.header(HttpHeaders.SET_COOKIE, c)).orElse(answer).build();

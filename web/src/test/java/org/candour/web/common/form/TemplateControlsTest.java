@@ -1,0 +1,48 @@
+package org.candour.web.common.form;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Templates")
+class TemplateControlsTest {
+  private static final Path PAGES = Path.of("src/main/resources/pages");
+
+  @Test
+  void draw_every_control_with_its_macro() throws IOException {
+    assertThat(containing("<(input|textarea|select)\\b")).containsExactly("form/controls.vm");
+  }
+
+  /** The other two send again what was posted, with its own token and key. */
+  @Test
+  void start_every_posted_form_with_its_macro() throws IOException {
+    assertThat(containing("<form[^>]*method=\"post\""))
+        .containsExactlyInAnyOrder("form/controls.vm", "common/layout.vm", "common/problem.vm");
+  }
+
+  @Test
+  void leave_permissions_to_their_views() throws IOException {
+    assertThat(containing("inBusinessUnit")).isEmpty();
+  }
+
+  private static List<String> containing(String regex) throws IOException {
+    Pattern pattern = Pattern.compile(regex);
+    List<String> found = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(PAGES)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (pattern.matcher(Files.readString(file)).find()) {
+          found.add(PAGES.relativize(file).toString());
+        }
+      }
+    }
+    return found;
+  }
+}
