@@ -260,29 +260,12 @@ class AgencyRepresentativeAccessTest {
             Optional.empty(),
             false));
     return new Framework(
-        f.partnership(),
-        f.name(),
-        f.version(),
-        f.inForceFrom(),
-        f.changes(),
-        f.counting(),
-        f.assumedCounting(),
-        f.bankHolidays(),
-        f.words(),
-        f.agencies(),
-        posts,
-        f.bodies(),
-        f.facts(),
-        f.reviews(),
-        f.escalationPaths(),
-        f.rules(),
-        f.appointmentQuestions(),
-        f.duties(),
-        f.occasions(),
-        f.papers(),
-        f.tags(),
-        f.additionalRules(),
-        f.ofCase(),
-        f.access());
+        f.edition(),
+        f.dayCounting(),
+        f.glossary(),
+        new Framework.Structure(f.agencies(), posts, f.bodies(), f.appointmentQuestions()),
+        f.procedures(),
+        f.rulebook(),
+        f.administration());
   }
 }

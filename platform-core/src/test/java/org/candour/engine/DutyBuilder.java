@@ -66,17 +66,16 @@ public record DutyBuilder(Step.Obligation step) {
         step.limits(),
         step.owner(),
         step.questions(),
-        step.answers(),
+        new Step.Obligation.Responses(step.answers(), step.involving(), true),
         step.tells(),
-        step.byReferral(),
-        step.involving(),
-        true,
-        Optional.empty(),
-        StepLabels.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+        new Step.Obligation.Completion(
+            step.byReferral(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
+        StepLabels.NONE);
   }
 
   DutyBuilder answering(String... answers) {
@@ -106,16 +105,15 @@ public record DutyBuilder(Step.Obligation step) {
             step.limits(),
             step.owner(),
             step.questions(),
-            step.answers(),
+            new Step.Obligation.Responses(step.answers(), step.involving(), false),
             step.tells(),
-            step.byReferral(),
-            step.involving(),
-            false,
-            Optional.empty(),
-            StepLabels.NONE,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(returns),
-            Optional.empty()));
+            new Step.Obligation.Completion(
+                step.byReferral(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(returns),
+                Optional.empty()),
+            StepLabels.NONE));
   }
 }

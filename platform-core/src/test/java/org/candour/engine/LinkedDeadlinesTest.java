@@ -19,6 +19,7 @@ import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.MinimumGap;
@@ -187,10 +188,16 @@ class LinkedDeadlinesTest {
           form.limits(),
           form.owner(),
           form.questions(),
-          form.answers(),
+          new Step.Obligation.Responses(form.answers(), Set.of(), false),
           form.tells(),
-          true,
-          Set.of());
+          new Step.Obligation.Completion(
+              true,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()),
+          StepLabels.NONE);
     }
 
     @Test

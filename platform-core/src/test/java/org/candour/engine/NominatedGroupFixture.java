@@ -49,30 +49,18 @@ public final class NominatedGroupFixture {
     Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
     bodies.put("group", group());
     return new Framework(
-        plain.partnership(),
-        plain.name(),
-        plain.version(),
-        plain.inForceFrom(),
-        plain.changes(),
-        plain.counting(),
-        plain.assumedCounting(),
-        plain.bankHolidays(),
-        plain.words(),
-        plain.agencies(),
-        posts(plain),
-        bodies,
-        plain.facts(),
-        plain.reviews(),
-        plain.escalationPaths(),
-        plain.rules(),
-        Map.of(INTEREST, field(INTEREST, "Has an interest in the matter", FieldKind.YES_NO)),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        List.of(),
-        plain.ofCase(),
-        plain.access());
+        plain.edition(),
+        plain.dayCounting(),
+        new Framework.Glossary(plain.words(), Map.of()),
+        new Framework.Structure(
+            plain.agencies(),
+            posts(plain),
+            bodies,
+            Map.of(INTEREST, field(INTEREST, "Has an interest in the matter", FieldKind.YES_NO))),
+        new Framework.Procedures(
+            plain.facts(), plain.reviews(), plain.ofCase(), plain.escalationPaths(), Map.of()),
+        new Framework.Rulebook(plain.rules(), List.of(), Map.of(), Map.of()),
+        plain.administration());
   }
 
   private static Map<String, Post> posts(Framework plain) {

@@ -149,17 +149,16 @@ public final class Northshire {
               List.of(),
               request.owner(),
               kind == MeetingTask.Kind.PAPERS ? questions : List.of(),
+              new Step.Obligation.Responses(List.of(), Set.of(), false),
               List.of(),
-              List.of(),
-              false,
-              Set.of(),
-              false,
-              Optional.empty(),
-              StepLabels.NONE,
-              Optional.empty(),
-              Optional.of(new MeetingTask(kind, "what-next")),
-              Optional.empty(),
-              Optional.empty()));
+              new Step.Obligation.Completion(
+                  false,
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(new MeetingTask(kind, "what-next")),
+                  Optional.empty(),
+                  Optional.empty()),
+              StepLabels.NONE));
     }
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
@@ -274,63 +273,37 @@ public final class Northshire {
                         "court", "Tell the court", "NS-K-22", PathwayFixtures.MANAGER, adopted)
                     .step())));
     return new Framework(
-        framework.partnership(),
-        framework.name(),
-        framework.version(),
-        framework.inForceFrom(),
-        framework.changes(),
-        framework.counting(),
-        framework.assumedCounting(),
-        framework.bankHolidays(),
-        framework.words(),
-        framework.agencies(),
-        framework.posts(),
-        framework.bodies(),
-        facts,
-        reviews,
-        framework.escalationPaths(),
-        framework.rules(),
-        framework.appointmentQuestions(),
-        framework.duties(),
-        framework.occasions(),
-        framework.papers(),
-        framework.tags(),
-        framework.additionalRules(),
-        framework.ofCase(),
-        framework.access(),
-        framework.approving(),
-        framework.reminders(),
-        retention,
-        LearningRules.DEFAULT);
+        framework.edition(),
+        framework.dayCounting(),
+        framework.glossary(),
+        framework.structure(),
+        new Framework.Procedures(
+            facts, reviews, framework.ofCase(), framework.escalationPaths(), framework.papers()),
+        framework.rulebook(),
+        new Framework.Administration(
+            framework.access(),
+            framework.approving(),
+            framework.reminders(),
+            retention,
+            LearningRules.DEFAULT));
   }
 
   private static Framework with(
       Framework framework, Map<String, RecurringDuty> duties, Optional<ReviewType> ofCase) {
     return new Framework(
-        framework.partnership(),
-        framework.name(),
-        framework.version(),
-        framework.inForceFrom(),
-        framework.changes(),
-        framework.counting(),
-        framework.assumedCounting(),
-        framework.bankHolidays(),
-        framework.words(),
-        framework.agencies(),
-        framework.posts(),
-        framework.bodies(),
-        framework.facts(),
-        framework.reviews(),
-        framework.escalationPaths(),
-        framework.rules(),
-        framework.appointmentQuestions(),
-        duties,
-        framework.occasions(),
-        framework.papers(),
-        framework.tags(),
-        framework.additionalRules(),
-        ofCase,
-        framework.access());
+        framework.edition(),
+        framework.dayCounting(),
+        framework.glossary(),
+        framework.structure(),
+        new Framework.Procedures(
+            framework.facts(),
+            framework.reviews(),
+            ofCase,
+            framework.escalationPaths(),
+            framework.papers()),
+        new Framework.Rulebook(
+            framework.rules(), framework.additionalRules(), duties, framework.occasions()),
+        framework.administration());
   }
 
   /** The first version, in which members declare that they have no conflict of interest. */
@@ -392,30 +365,14 @@ public final class Northshire {
       CaseAccessRules access,
       Map<String, Paper> papers) {
     return new Framework(
-        f.partnership(),
-        f.name(),
-        f.version(),
-        f.inForceFrom(),
-        f.changes(),
-        f.counting(),
-        f.assumedCounting(),
-        f.bankHolidays(),
-        f.words(),
-        f.agencies(),
-        posts,
-        bodies,
-        f.facts(),
-        f.reviews(),
-        f.escalationPaths(),
-        f.rules(),
-        f.appointmentQuestions(),
-        f.duties(),
-        f.occasions(),
-        papers,
-        f.tags(),
-        f.additionalRules(),
-        f.ofCase(),
-        access);
+        f.edition(),
+        f.dayCounting(),
+        f.glossary(),
+        new Framework.Structure(f.agencies(), posts, bodies, f.appointmentQuestions()),
+        new Framework.Procedures(f.facts(), f.reviews(), f.ofCase(), f.escalationPaths(), papers),
+        f.rulebook(),
+        new Framework.Administration(
+            access, f.approving(), f.reminders(), f.retention(), f.learning()));
   }
 
   private static <T> Map<String, T> byId(List<T> all, Function<T, String> id) {

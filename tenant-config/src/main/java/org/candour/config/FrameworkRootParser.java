@@ -2,6 +2,7 @@ package org.candour.config;
 
 import java.time.LocalDate;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +30,15 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Post;
 import org.candour.domain.form.Field;
+import org.candour.domain.framework.AdditionalRules;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.Occasion;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.CountingConvention;
 
@@ -61,35 +69,51 @@ final class FrameworkRootParser {
     context.duties().read(root);
     root.items("rules")
         .forEach(node -> YamlSection.read(node, context.frameworkErrors(), context.rules()::of));
+    Framework.Edition edition =
+        new Framework.Edition(
+            partnership(root),
+            root.text("name"),
+            version(root),
+            root.required("in force from")
+                .flatMap(root::text)
+                .map(this::day)
+                .orElse(LocalDate.EPOCH),
+            root.text("changes"));
+    Map<String, String> words = texts(root, "words");
+    Framework.Structure structure =
+        new Framework.Structure(
+            root.subsections("agencies", this::agency),
+            root.subsections("posts", this::post),
+            root.subsections("bodies", new BodyParser(context)::body),
+            appointmentQuestions);
+    Map<String, ReviewType> reviews = new ReviewParser(context).reviews(root);
+    Map<String, EscalationPath> escalationPaths =
+        root.subsections("ladders", new EscalationPathParser(context)::ladder);
+    Map<String, Rule> rules = context.rules().all();
+    Map<String, RecurringDuty> duties = context.duties().all();
+    Map<String, Occasion> occasions =
+        root.subsections("occasions", new OccasionParser(context)::occasion);
+    Map<String, Paper> papers = root.subsections("papers", new PaperParser(context)::paper);
+    Map<String, String> tags = texts(root, "tags");
+    List<AdditionalRules> additionalRules = context.rules().additionalRules();
     return new Framework(
-        partnership(root),
-        root.text("name"),
-        version(root),
-        root.required("in force from").flatMap(root::text).map(this::day).orElse(LocalDate.EPOCH),
-        root.text("changes"),
-        calendar.counting(),
-        calendar.assumed(),
-        calendar.bankHolidays(),
-        texts(root, "words"),
-        root.subsections("agencies", this::agency),
-        root.subsections("posts", this::post),
-        root.subsections("bodies", new BodyParser(context)::body),
-        facts,
-        new ReviewParser(context).reviews(root),
-        root.subsections("ladders", new EscalationPathParser(context)::ladder),
-        context.rules().all(),
-        appointmentQuestions,
-        context.duties().all(),
-        root.subsections("occasions", new OccasionParser(context)::occasion),
-        root.subsections("papers", new PaperParser(context)::paper),
-        texts(root, "tags"),
-        context.rules().additionalRules(),
-        new CaseDutiesParser(context, context.caseDuties()).read(root),
-        new AccessPolicyParser(context).access(root),
-        approvingPosts(root),
-        new RemindersParser(context).reminders(root).orElse(ReminderSchedule.defaults()),
-        new RetentionParser(context).retention(root),
-        new LearningParser(context).learning(root));
+        edition,
+        new Framework.DayCounting(calendar.counting(), calendar.assumed(), calendar.bankHolidays()),
+        new Framework.Glossary(words, tags),
+        structure,
+        new Framework.Procedures(
+            facts,
+            reviews,
+            new CaseDutiesParser(context, context.caseDuties()).read(root),
+            escalationPaths,
+            papers),
+        new Framework.Rulebook(rules, additionalRules, duties, occasions),
+        new Framework.Administration(
+            new AccessPolicyParser(context).access(root),
+            approvingPosts(root),
+            new RemindersParser(context).reminders(root).orElse(ReminderSchedule.defaults()),
+            new RetentionParser(context).retention(root),
+            new LearningParser(context).learning(root)));
   }
 
   private Set<String> approvingPosts(YamlSection root) {

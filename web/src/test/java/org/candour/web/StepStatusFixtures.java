@@ -23,24 +23,13 @@ public final class StepStatusFixtures {
 
   public static StepDeadline undated(StepDeadline due) {
     return new StepDeadline(
-        due.review(),
-        due.step(),
-        due.stepName(),
-        due.rule(),
-        due.responsibleParty(),
-        due.owesName(),
-        due.target(),
-        due.state(),
-        Optional.empty(),
-        Optional.empty(),
+        due.requirement(),
+        StepDeadline.Party.of(due.responsibleParty(), due.owesName()),
+        StepDeadline.Basis.of(Optional.empty(), due.anchorSequence()),
         Optional.empty(),
         due.message(),
-        due.anchorSequence(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of());
+        due.state(),
+        Optional.empty());
   }
 
   private static StepStatus copy(
@@ -48,19 +37,8 @@ public final class StepStatusFixtures {
       StepStatus.State state,
       List<StepDeadline> due,
       Map<String, String> returns) {
-    return new StepStatus(
-        step.step(),
-        state,
-        step.waitsFor(),
-        due,
-        step.outcome(),
-        step.outcomeLabel(),
-        step.sequence(),
-        step.met(),
-        step.planned(),
-        returns,
-        step.escalation(),
-        step.history(),
-        step.overtaken());
+    return step.with(new StepStatus.Readiness(state, step.waitsFor(), step.overtaken()))
+        .with(new StepStatus.Schedule(due, step.planned()))
+        .answeredBy(returns);
   }
 }

@@ -45,133 +45,241 @@ import org.candour.domain.time.CountingConvention;
 /**
  * One version of a partnership's policy. It is immutable once published and takes effect on a date
  * (Europe/London).
- *
- * @param assumedCounting present if the counting convention is an interpretation for the
- *     partnership to confirm
- * @param bankHolidays the region whose bank holidays are non-working days
- * @param words the partnership's own terms for shared concepts
- * @param agencies the policy's agencies and, once loaded for a partnership, its named organisations
- * @param appointmentQuestions the questions that may be asked about an appointee
- * @param tags the label of each tag used on agencies, posts and seats
- * @param additionalRules the additional rules cited by its sections
- * @param rules all rules by id, including those on bodies and chairs and purely informative ones
- * @param duties the duties outside any one review, including those of bodies, by id
- * @param occasions the events that trigger duties outside a review, by id
- * @param ofCase the duties of the case itself, whichever review follows; empty if there are none
- * @param papers the papers compiled in a review, with their sources and readers, by id
- * @param access the rules on access to cases
- * @param approving the posts whose holders approve policy changes; empty if not set
- * @param reminders when users are reminded of their tasks
- * @param retention how long records are retained
- * @param learning its themes and survey questions
  */
 public record Framework(
-    PartnershipId partnership,
-    String name,
-    int version,
-    LocalDate inForceFrom,
-    String changes,
-    CountingConvention counting,
-    Optional<String> assumedCounting,
-    String bankHolidays,
-    Map<String, String> words,
-    Map<String, Agency> agencies,
-    Map<String, Post> posts,
-    Map<String, Constitution> bodies,
-    Map<String, Field> facts,
-    Map<String, ReviewType> reviews,
-    Map<String, EscalationPath> escalationPaths,
-    Map<String, Rule> rules,
-    Map<String, Field> appointmentQuestions,
-    Map<String, RecurringDuty> duties,
-    Map<String, Occasion> occasions,
-    Map<String, Paper> papers,
-    Map<String, String> tags,
-    List<AdditionalRules> additionalRules,
-    Optional<ReviewType> ofCase,
-    CaseAccessRules access,
-    Set<String> approving,
-    ReminderSchedule reminders,
-    RetentionRules retention,
-    LearningRules learning) {
-  public Framework {
-    words = PartsById.of(words);
-    agencies = PartsById.of(agencies);
-    posts = PartsById.of(posts);
-    bodies = PartsById.of(bodies);
-    facts = PartsById.of(facts);
-    reviews = PartsById.of(reviews);
-    escalationPaths = PartsById.of(escalationPaths);
-    rules = PartsById.of(rules);
-    appointmentQuestions = PartsById.of(appointmentQuestions);
-    duties = PartsById.of(duties);
-    occasions = PartsById.of(occasions);
-    papers = PartsById.of(papers);
-    tags = PartsById.of(tags);
-    additionalRules = List.copyOf(additionalRules);
-    approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
+    Edition edition,
+    DayCounting dayCounting,
+    Glossary glossary,
+    Structure structure,
+    Procedures procedures,
+    Rulebook rulebook,
+    Administration administration) {
+
+  /** Which version of whose policy this is. */
+  public record Edition(
+      PartnershipId partnership, String name, int version, LocalDate inForceFrom, String changes) {}
+
+  /**
+   * How days are counted.
+   *
+   * @param assumedCounting present if the counting convention is an interpretation for the
+   *     partnership to confirm
+   * @param bankHolidays the region whose bank holidays are non-working days
+   */
+  public record DayCounting(
+      CountingConvention counting, Optional<String> assumedCounting, String bankHolidays) {}
+
+  /**
+   * The partnership's own wording.
+   *
+   * @param words the partnership's own terms for shared concepts
+   * @param tags the label of each tag used on agencies, posts and seats
+   */
+  public record Glossary(Map<String, String> words, Map<String, String> tags) {
+    public Glossary {
+      words = PartsById.of(words);
+      tags = PartsById.of(tags);
+    }
   }
 
-  /** Creates a framework with no approvers, the default reminders and no retention rules. */
-  public Framework(
-      PartnershipId partnership,
-      String name,
-      int version,
-      LocalDate inForceFrom,
-      String changes,
-      CountingConvention counting,
-      Optional<String> assumedCounting,
-      String bankHolidays,
-      Map<String, String> words,
+  /**
+   * Who makes up the partnership.
+   *
+   * @param agencies the policy's agencies and, once loaded for a partnership, its named
+   *     organisations
+   * @param appointmentQuestions the questions that may be asked about an appointee
+   */
+  public record Structure(
       Map<String, Agency> agencies,
       Map<String, Post> posts,
       Map<String, Constitution> bodies,
+      Map<String, Field> appointmentQuestions) {
+    public Structure {
+      agencies = PartsById.of(agencies);
+      posts = PartsById.of(posts);
+      bodies = PartsById.of(bodies);
+      appointmentQuestions = PartsById.of(appointmentQuestions);
+    }
+  }
+
+  /**
+   * How a case is handled.
+   *
+   * @param ofCase the duties of the case itself, whichever review follows; empty if there are none
+   * @param papers the papers compiled in a review, with their sources and readers, by id
+   */
+  public record Procedures(
       Map<String, Field> facts,
       Map<String, ReviewType> reviews,
-      Map<String, EscalationPath> ladders,
-      Map<String, Rule> rules,
-      Map<String, Field> appointmentQuestions,
-      Map<String, RecurringDuty> duties,
-      Map<String, Occasion> occasions,
-      Map<String, Paper> papers,
-      Map<String, String> tags,
-      List<AdditionalRules> beside,
       Optional<ReviewType> ofCase,
-      CaseAccessRules access) {
-    this(
-        partnership,
-        name,
-        version,
-        inForceFrom,
-        changes,
-        counting,
-        assumedCounting,
-        bankHolidays,
-        words,
-        agencies,
-        posts,
-        bodies,
-        facts,
-        reviews,
-        ladders,
-        rules,
-        appointmentQuestions,
-        duties,
-        occasions,
-        papers,
-        tags,
-        beside,
-        ofCase,
-        access,
-        Set.of(),
-        ReminderSchedule.defaults(),
-        RetentionRules.notSet(),
-        LearningRules.DEFAULT);
+      Map<String, EscalationPath> escalationPaths,
+      Map<String, Paper> papers) {
+    public Procedures {
+      facts = PartsById.of(facts);
+      reviews = PartsById.of(reviews);
+      escalationPaths = PartsById.of(escalationPaths);
+      papers = PartsById.of(papers);
+    }
+  }
+
+  /**
+   * The cited rules and the standing duties.
+   *
+   * @param rules all rules by id, including those on bodies and chairs and purely informative ones
+   * @param additionalRules the additional rules cited by its sections
+   * @param duties the duties outside any one review, including those of bodies, by id
+   * @param occasions the events that trigger duties outside a review, by id
+   */
+  public record Rulebook(
+      Map<String, Rule> rules,
+      List<AdditionalRules> additionalRules,
+      Map<String, RecurringDuty> duties,
+      Map<String, Occasion> occasions) {
+    public Rulebook {
+      rules = PartsById.of(rules);
+      additionalRules = List.copyOf(additionalRules);
+      duties = PartsById.of(duties);
+      occasions = PartsById.of(occasions);
+    }
+  }
+
+  /**
+   * The arrangements that apply across all cases.
+   *
+   * @param access the rules on access to cases
+   * @param approving the posts whose holders approve policy changes; empty if not set
+   * @param reminders when users are reminded of their tasks
+   * @param retention how long records are retained
+   * @param learning its themes and survey questions
+   */
+  public record Administration(
+      CaseAccessRules access,
+      Set<String> approving,
+      ReminderSchedule reminders,
+      RetentionRules retention,
+      LearningRules learning) {
+    public Administration {
+      approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
+    }
+  }
+
+  public PartnershipId partnership() {
+    return edition.partnership();
+  }
+
+  public String name() {
+    return edition.name();
+  }
+
+  public int version() {
+    return edition.version();
+  }
+
+  public LocalDate inForceFrom() {
+    return edition.inForceFrom();
+  }
+
+  public String changes() {
+    return edition.changes();
+  }
+
+  public CountingConvention counting() {
+    return dayCounting.counting();
+  }
+
+  public Optional<String> assumedCounting() {
+    return dayCounting.assumedCounting();
+  }
+
+  public String bankHolidays() {
+    return dayCounting.bankHolidays();
+  }
+
+  public Map<String, String> words() {
+    return glossary.words();
+  }
+
+  public Map<String, String> tags() {
+    return glossary.tags();
+  }
+
+  public Map<String, Agency> agencies() {
+    return structure.agencies();
+  }
+
+  public Map<String, Post> posts() {
+    return structure.posts();
+  }
+
+  public Map<String, Constitution> bodies() {
+    return structure.bodies();
+  }
+
+  public Map<String, Field> appointmentQuestions() {
+    return structure.appointmentQuestions();
+  }
+
+  public Map<String, Field> facts() {
+    return procedures.facts();
+  }
+
+  public Map<String, ReviewType> reviews() {
+    return procedures.reviews();
+  }
+
+  public Optional<ReviewType> ofCase() {
+    return procedures.ofCase();
+  }
+
+  public Map<String, EscalationPath> escalationPaths() {
+    return procedures.escalationPaths();
+  }
+
+  public Map<String, Paper> papers() {
+    return procedures.papers();
+  }
+
+  public Map<String, Rule> rules() {
+    return rulebook.rules();
+  }
+
+  public List<AdditionalRules> additionalRules() {
+    return rulebook.additionalRules();
+  }
+
+  public Map<String, RecurringDuty> duties() {
+    return rulebook.duties();
+  }
+
+  public Map<String, Occasion> occasions() {
+    return rulebook.occasions();
+  }
+
+  public CaseAccessRules access() {
+    return administration.access();
+  }
+
+  public Set<String> approving() {
+    return administration.approving();
+  }
+
+  public ReminderSchedule reminders() {
+    return administration.reminders();
+  }
+
+  public RetentionRules retention() {
+    return administration.retention();
+  }
+
+  public LearningRules learning() {
+    return administration.learning();
   }
 
   /** Returns a copy with another version number and effective date. */
   public Framework as(int number, LocalDate from) {
-    return copy(number, from, agencies);
+    Edition other = new Edition(partnership(), name(), number, from, changes());
+    return new Framework(
+        other, dayCounting, glossary, structure, procedures, rulebook, administration);
   }
 
   /**
@@ -185,30 +293,30 @@ public record Framework(
     Map<String, Agency> all = new LinkedHashMap<>();
     Stream.concat(policyAgencies().stream(), organisations.stream())
         .forEach(agency -> all.putIfAbsent(agency.id(), agency));
-    return copy(version, inForceFrom, all);
+    return withAgencies(all);
   }
 
   /** Returns the agencies that the policy itself defines. */
   public List<Agency> policyAgencies() {
-    return agencies.values().stream().filter(agency -> !agency.isOrganisation()).toList();
+    return agencies().values().stream().filter(agency -> !agency.isOrganisation()).toList();
   }
 
   /** Returns the named organisations from the partnership's directory. */
   public List<Agency> organisations() {
-    return agencies.values().stream().filter(Agency::isOrganisation).toList();
+    return agencies().values().stream().filter(Agency::isOrganisation).toList();
   }
 
   /**
    * Returns whether work can be recorded for this agency, which may since have merged into another.
    */
   public boolean knowsAgency(String id) {
-    return agencies.containsKey(id) || register().successorOf(id).isPresent();
+    return agencies().containsKey(id) || register().successorOf(id).isPresent();
   }
 
   /** Returns the ids of the agencies, each followed by those that have merged into it. */
   public Set<String> knownAgencies() {
     Set<String> ids = new LinkedHashSet<>();
-    for (Agency agency : agencies.values()) {
+    for (Agency agency : agencies().values()) {
       ids.add(agency.id());
       ids.addAll(agency.tookOver().keySet());
     }
@@ -216,67 +324,38 @@ public record Framework(
   }
 
   Framework withAgencies(Map<String, Agency> parties) {
-    return copy(version, inForceFrom, parties);
-  }
-
-  private Framework copy(int number, LocalDate from, Map<String, Agency> parties) {
+    Structure other = new Structure(parties, posts(), bodies(), appointmentQuestions());
     return new Framework(
-        partnership,
-        name,
-        number,
-        from,
-        changes,
-        counting,
-        assumedCounting,
-        bankHolidays,
-        words,
-        parties,
-        posts,
-        bodies,
-        facts,
-        reviews,
-        escalationPaths,
-        rules,
-        appointmentQuestions,
-        duties,
-        occasions,
-        papers,
-        tags,
-        additionalRules,
-        ofCase,
-        access,
-        approving,
-        reminders,
-        retention,
-        learning);
+        edition, dayCounting, glossary, other, procedures, rulebook, administration);
   }
 
   /** Returns the review types that a case can be referred for. */
   public List<ReviewType> caseTypes() {
-    return reviews.values().stream().filter(type -> !type.isMatter()).toList();
+    return reviews().values().stream().filter(type -> !type.isMatter()).toList();
   }
 
   /** Returns the types of matter. */
   public List<ReviewType> matterTypes() {
-    return reviews.values().stream().filter(ReviewType::isMatter).toList();
+    return reviews().values().stream().filter(ReviewType::isMatter).toList();
   }
 
   /** Returns all review types, followed by the duties of the case itself. */
   public List<ReviewType> pathways() {
-    return Stream.concat(reviews.values().stream(), ofCase.stream()).toList();
+    return Stream.concat(reviews().values().stream(), ofCase().stream()).toList();
   }
 
   /** Finds a review type, or the duties of the case itself, by id. */
   public Optional<ReviewType> pathway(String id) {
-    return Optional.ofNullable(reviews.get(id))
-        .or(() -> ofCase.filter(type -> type.id().equals(id)));
+    return Optional.ofNullable(reviews().get(id))
+        .or(() -> ofCase().filter(type -> type.id().equals(id)));
   }
 
   /** Returns the ids of the bodies whose meeting calendars are used to calculate deadlines. */
   public Set<String> calendarsRead() {
-    Set<String> all = new HashSet<>(calendarsRead(ofCase.stream()));
+    Set<String> all = new HashSet<>(calendarsRead(ofCase().stream()));
     all.addAll(
-        PartsById.of(reviews).derived("calendars", () -> calendarsRead(reviews.values().stream())));
+        PartsById.of(reviews())
+            .derived("calendars", () -> calendarsRead(reviews().values().stream())));
     return all;
   }
 
@@ -298,31 +377,33 @@ public record Framework(
 
   /** Finds the fact with this id, or else the first question with it. */
   public Optional<Field> field(String id) {
-    return Optional.ofNullable(facts.get(id))
+    return Optional.ofNullable(facts().get(id))
         .or(
             () ->
                 Optional.ofNullable(
-                    PartsById.of(reviews).derived("questions", this::reviewQuestionsById).get(id)))
+                    PartsById.of(reviews())
+                        .derived("questions", this::reviewQuestionsById)
+                        .get(id)))
         .or(
             () ->
-                ofCase.stream()
+                ofCase().stream()
                     .flatMap(ReviewType::questions)
                     .filter(field -> field.id().equals(id))
                     .findFirst());
   }
 
   private Map<String, Field> reviewQuestionsById() {
-    return reviews.values().stream()
+    return reviews().values().stream()
         .flatMap(ReviewType::questions)
         .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
   }
 
   /** Returns whether any fact or question with this id holds personal data. */
   public boolean isPersonal(String fieldId) {
-    return personalIds(facts, Stream::of).contains(fieldId)
-        || personalIds(appointmentQuestions, Stream::of).contains(fieldId)
-        || personalIds(reviews, ReviewType::questions).contains(fieldId)
-        || ofCase.stream()
+    return personalIds(facts(), Stream::of).contains(fieldId)
+        || personalIds(appointmentQuestions(), Stream::of).contains(fieldId)
+        || personalIds(reviews(), ReviewType::questions).contains(fieldId)
+        || ofCase().stream()
             .flatMap(ReviewType::questions)
             .anyMatch(field -> field.personal() && field.id().equals(fieldId));
   }
@@ -342,44 +423,44 @@ public record Framework(
 
   /** Returns the first fact whose id matches a constant pattern. */
   public Optional<Field> factMatching(Pattern id) {
-    return PartsById.of(facts)
+    return PartsById.of(facts())
         .derived(
             id.pattern(),
-            () -> facts.values().stream().filter(f -> id.matcher(f.id()).matches()).findFirst());
+            () -> facts().values().stream().filter(f -> id.matcher(f.id()).matches()).findFirst());
   }
 
   public Optional<Body> body(String id) {
-    return Optional.ofNullable(bodies.get(id)).map(Constitution::body);
+    return Optional.ofNullable(bodies().get(id)).map(Constitution::body);
   }
 
   /** Returns the context needed to resolve who may act for an owner. */
   public Owner.ResolutionContext seats(Appointments appointments, Facts facts) {
-    Map<String, Body> plain = PartsById.of(bodies).derived("plain", this::plainBodies);
+    Map<String, Body> plain = PartsById.of(bodies()).derived("plain", this::plainBodies);
     return new Owner.ResolutionContext(register(), plain, appointments, facts, scrutinyPosts());
   }
 
   /** Returns the agencies and posts, for looking up display names. */
   public Register register() {
-    return new Register(List.copyOf(agencies.values()), List.copyOf(posts.values()));
+    return new Register(List.copyOf(agencies().values()), List.copyOf(posts().values()));
   }
 
   private Map<String, Body> plainBodies() {
-    return bodies.entrySet().stream()
+    return bodies().entrySet().stream()
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> e.getValue().body()));
   }
 
   /** Returns the ids of the posts that run the partnership, in framework order. */
   public Set<String> businessUnitPosts() {
-    return PartsById.of(posts).derived("running", () -> posts(Post::inBusinessUnit));
+    return PartsById.of(posts()).derived("running", () -> postIds(Post::inBusinessUnit));
   }
 
   /** Returns the ids of the posts that scrutinise the partnership, in framework order. */
   public Set<String> scrutinyPosts() {
-    return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutineer));
+    return PartsById.of(posts()).derived("scrutinising", () -> postIds(Post::scrutineer));
   }
 
-  private Set<String> posts(Predicate<Post> which) {
-    return posts.values().stream()
+  private Set<String> postIds(Predicate<Post> which) {
+    return posts().values().stream()
         .filter(which)
         .map(Post::id)
         .collect(
@@ -426,7 +507,7 @@ public record Framework(
    */
   private Stream<Eligibility> inheritedEligibility(Holding holding) {
     return holding instanceof HoldsPost holds
-        ? bodies.values().stream()
+        ? bodies().values().stream()
             .map(Constitution::body)
             .flatMap(
                 body ->
@@ -439,8 +520,8 @@ public record Framework(
   /** Returns all posts that the framework names as making appointments. */
   public Set<String> appointing() {
     return Stream.concat(
-            posts.values().stream().map(Post::eligibility),
-            bodies.values().stream()
+            posts().values().stream().map(Post::eligibility),
+            bodies().values().stream()
                 .map(Constitution::body)
                 .flatMap(
                     body ->
@@ -453,7 +534,7 @@ public record Framework(
 
   private Stream<Eligibility> eligibilityFor(Holding holding) {
     if (holding instanceof HoldsPost holds) {
-      return Optional.ofNullable(posts.get(holds.post())).map(Post::eligibility).stream();
+      return Optional.ofNullable(posts().get(holds.post())).map(Post::eligibility).stream();
     }
     if (holding instanceof HoldsSeat holds) {
       return seatEligibility(holds.body(), holds.seat());

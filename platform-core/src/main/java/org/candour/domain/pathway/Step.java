@@ -128,20 +128,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /**
    * A duty that an owner must perform.
    *
-   * @param answers the possible responses, which never include silence; empty if it is simply done
-   *     or not
    * @param tells who is notified by it; empty if it is not a notice
-   * @param publishes what it publishes, if publishing a release completes it
-   * @param meetingTask the preparation for a meeting that completes it, if any
-   * @param byReferral whether the referral itself completes it
-   * @param involving the responses by which an agency declares itself involved; it is then treated
-   *     like a named agency
-   * @param agreedFirst whether an agency's response needs approval from one of its managers other
-   *     than the author
-   * @param doneOn the fact that dates a duty completed by the referral; while it is unknown, the
-   *     date of the referral is used
-   * @param requests the step whose returns it requests; sending that request completes it
-   * @param appoints the post that it fills for this review only
    */
   record Obligation(
       String id,
@@ -151,33 +138,95 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       List<TimeLimit> limits,
       Owner owner,
       List<PathwayQuestion> questions,
-      List<Option> answers,
+      Responses responses,
       List<Owner> tells,
-      boolean byReferral,
-      Set<String> involving,
-      boolean agreedFirst,
-      Optional<String> doneOn,
-      StepLabels labels,
-      Optional<PublicationRules> publishes,
-      Optional<MeetingTask> meetingTask,
-      Optional<String> requests,
-      Optional<String> appoints)
+      Completion completion,
+      StepLabels labels)
       implements Step {
     public Obligation {
       limits = List.copyOf(limits);
-      answers = List.copyOf(answers);
-      questions =
-          owner instanceof Owner.ByAgency
-              ? DefaultReturnQuestion.addIfMissing(questions, answers)
-              : questions;
+      if (owner instanceof Owner.ByAgency) {
+        questions = DefaultReturnQuestion.addIfMissing(questions, responses.answers());
+      }
       questions = List.copyOf(questions);
       tells = List.copyOf(tells);
-      involving = Set.copyOf(involving);
+    }
+
+    /**
+     * How the owner may respond.
+     *
+     * @param answers the possible responses, which never include silence; empty if it is simply
+     *     done or not
+     * @param involving the responses by which an agency declares itself involved; it is then
+     *     treated like a named agency
+     * @param agreedFirst whether an agency's response needs approval from one of its managers other
+     *     than the author
+     */
+    public record Responses(List<Option> answers, Set<String> involving, boolean agreedFirst) {
+      public Responses {
+        answers = List.copyOf(answers);
+        involving = Set.copyOf(involving);
+      }
+    }
+
+    /**
+     * The other work that completes the duty.
+     *
+     * @param byReferral whether the referral itself completes it
+     * @param doneOn the fact that dates a duty completed by the referral; while it is unknown, the
+     *     date of the referral is used
+     * @param publishes what it publishes, if publishing a release completes it
+     * @param meetingTask the preparation for a meeting that completes it, if any
+     * @param requests the step whose returns it requests; sending that request completes it
+     * @param appoints the post that it fills for this review only
+     */
+    public record Completion(
+        boolean byReferral,
+        Optional<String> doneOn,
+        Optional<PublicationRules> publishes,
+        Optional<MeetingTask> meetingTask,
+        Optional<String> requests,
+        Optional<String> appoints) {}
+
+    public List<Option> answers() {
+      return responses.answers();
+    }
+
+    public Set<String> involving() {
+      return responses.involving();
+    }
+
+    public boolean agreedFirst() {
+      return responses.agreedFirst();
+    }
+
+    public boolean byReferral() {
+      return completion.byReferral();
+    }
+
+    public Optional<String> doneOn() {
+      return completion.doneOn();
+    }
+
+    public Optional<PublicationRules> publishes() {
+      return completion.publishes();
+    }
+
+    public Optional<MeetingTask> meetingTask() {
+      return completion.meetingTask();
+    }
+
+    public Optional<String> requests() {
+      return completion.requests();
+    }
+
+    public Optional<String> appoints() {
+      return completion.appoints();
     }
 
     /** Returns the decision for whose meeting this kind of preparation completes the duty. */
     public Optional<String> completedBy(MeetingTask.Kind kind) {
-      return meetingTask.filter(task -> task.kind() == kind).map(MeetingTask::decision);
+      return meetingTask().filter(task -> task.kind() == kind).map(MeetingTask::decision);
     }
 
     /** Returns the id of the body whose meetings on the case complete the duty. */
@@ -195,7 +244,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      * supplies the requested information, and no mandatory question applies to it.
      */
     public boolean needsNoDetails(String answer) {
-      return !answers.get(0).id().equals(answer)
+      return !answers().get(0).id().equals(answer)
           && questions.stream()
               .filter(question -> question.rule().isPresent())
               .allMatch(
@@ -205,11 +254,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
     /** Whether the response with this label, as a status or paper gives it, is a nil return. */
     public boolean isNilReturn(String label) {
-      return answers.stream()
+      return answers().stream()
           .anyMatch(option -> option.label().equals(label) && needsNoDetails(option.id()));
     }
 
-    /** Creates a duty that needs no approval. */
+    /** Creates a duty from the individual keys of its section. */
     public Obligation(
         String id,
         String name,
@@ -221,7 +270,14 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         List<Option> answers,
         List<Owner> tells,
         boolean byReferral,
-        Set<String> involving) {
+        Set<String> involving,
+        boolean agreedFirst,
+        Optional<String> doneOn,
+        StepLabels labels,
+        Optional<PublicationRules> publishes,
+        Optional<MeetingTask> meetingTask,
+        Optional<String> requests,
+        Optional<String> appoints) {
       this(
           id,
           name,
@@ -230,17 +286,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           limits,
           owner,
           questions,
-          answers,
+          new Responses(answers, involving, agreedFirst),
           tells,
-          byReferral,
-          involving,
-          false,
-          Optional.empty(),
-          StepLabels.NONE,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+          new Completion(byReferral, doneOn, publishes, meetingTask, requests, appoints),
+          labels);
     }
   }
 

@@ -18,16 +18,17 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.EndorsementHistory;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.Result;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.validation.Journal;
 
@@ -60,24 +61,24 @@ record AssessmentFilter(
         reviews.add(shown);
       }
     }
-    return new Assessment(
-        assessment.knownAt(),
-        assessment.about(),
-        assessment.reference(),
-        reads ? assessment.facts() : facts(assessment),
-        reviews,
-        assessment.itself().map(this::review),
+    Facts facts = reads ? assessment.facts() : facts(assessment);
+    List<Assessment.Attention> findings =
         new LazyList<>(
             () ->
                 assessment.findings().stream()
                     .filter(finding -> !withheld.contains(finding.sequence()))
                     .filter(finding -> reads || isVisible(finding.sequence()))
-                    .toList()),
-        assessment.mistake(),
-        reader.audits() ? assessment.toLookAt() : List.of(),
+                    .toList());
+    ActionPlan plan =
         assessment.plan().isEmpty()
             ? assessment.plan()
-            : ActionPlan.of(Journal.of(visible).asOf(assessment.knownAt()).known()));
+            : ActionPlan.of(Journal.of(visible).asOf(assessment.knownAt()).known());
+    return new Assessment(
+        assessment.times(),
+        assessment.details().withFacts(facts),
+        new Assessment.Pathways(reviews, assessment.itself().map(this::review)),
+        new Assessment.Concerns(findings, reader.audits() ? assessment.toLookAt() : List.of()),
+        plan);
   }
 
   private boolean isVisible(long sequence) {
@@ -186,19 +187,9 @@ record AssessmentFilter(
   }
 
   private static StepStatus outcomeOnly(StepStatus decision) {
-    return new StepStatus(
-        decision.step(),
-        State.MET,
-        List.of(),
-        List.of(),
-        decision.outcome(),
-        decision.outcomeLabel(),
-        Optional.empty(),
-        decision.met(),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        EndorsementHistory.none());
+    Result result =
+        new Result(decision.outcome(), decision.outcomeLabel(), Optional.empty(), decision.met());
+    return StepStatus.withoutDetails(decision.step(), State.MET, List.of()).with(result);
   }
 
   private StepStatus task(ReviewStatus review, StepStatus step) {
@@ -207,19 +198,9 @@ record AssessmentFilter(
       return ownReturn(review, step);
     }
     boolean owns = step.step() instanceof Step.Obligation && reader.holds(owner, review);
-    return new StepStatus(
-        step.step(),
-        step.state(),
-        reasons(step.state()),
-        step.due(),
-        step.outcome().filter(outcome -> owns),
-        step.outcomeLabel().filter(label -> owns),
-        step.sequence().filter(sequence -> owns),
-        step.met(),
-        step.planned(),
-        Map.of(),
-        Optional.empty(),
-        EndorsementHistory.none());
+    return StepStatus.withoutDetails(step.step(), step.state(), reasons(step.state()))
+        .with(step.schedule())
+        .with(owns ? step.result() : Result.timeOnly(step.met()));
   }
 
   /** The request as if no other agency had been asked. Extending it needs all of its deadlines. */
@@ -237,19 +218,14 @@ record AssessmentFilter(
                 ? deadlines.isEmpty()
                 : deadlines.stream().noneMatch(StepDeadline::isOpen));
     State state = answered ? State.MET : step.state();
-    return new StepStatus(
-        step.step(),
-        state,
-        reasons(state),
-        deadlines,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        deadlines.stream().flatMap(due -> due.met().stream()).filter(met -> answered).findFirst(),
-        step.planned(),
-        answers,
-        Optional.empty(),
-        EndorsementHistory.none());
+    Optional<EventTime> met =
+        answered
+            ? deadlines.stream().flatMap(due -> due.met().stream()).findFirst()
+            : Optional.empty();
+    return StepStatus.withoutDetails(step.step(), state, reasons(state))
+        .with(new StepStatus.Schedule(deadlines, step.planned()))
+        .with(Result.timeOnly(met))
+        .answeredBy(answers);
   }
 
   private static List<Reason> reasons(State state) {

@@ -15,82 +15,117 @@ import org.candour.domain.rule.Rule;
 /**
  * The engine's result for one case: its status, deadlines and available actions, with reasons.
  *
- * @param knownAt the knowledge cut-off; entries recorded later are ignored
- * @param about the instant at which lateness is evaluated
- * @param itself the duties of the case itself, independent of any review; empty if the framework
- *     has none
- * @param findings the entries that need reconsidering after a correction or a breach
- * @param mistake present if the case was opened by mistake, in which case nothing is owed
- * @param toLookAt the findings on the business unit's work list
  * @param plan the reviews' recommendations and the resulting actions
  */
 public record Assessment(
-    Instant knownAt,
-    Instant about,
-    Optional<String> reference,
-    Facts facts,
-    List<ReviewStatus> reviews,
-    Optional<ReviewStatus> itself,
-    List<Attention> findings,
-    Optional<OpenedByMistake> mistake,
-    List<WorkListItem> toLookAt,
-    ActionPlan plan) {
-  public Assessment {
-    reviews = List.copyOf(reviews);
-    findings = LazyList.orCopy(findings);
-    toLookAt = LazyList.orCopy(toLookAt);
+    Times times, Details details, Pathways pathways, Concerns concerns, ActionPlan plan) {
+
+  /**
+   * The instants for which a case is assessed.
+   *
+   * @param knownAt the knowledge cut-off; entries recorded later are ignored
+   * @param about the instant at which lateness is evaluated
+   */
+  public record Times(Instant knownAt, Instant about) {}
+
+  /**
+   * What is recorded about the case as a whole.
+   *
+   * @param mistake present if the case was opened by mistake, in which case nothing is owed
+   */
+  public record Details(
+      Optional<String> reference, Facts facts, Optional<OpenedByMistake> mistake) {
+    public Details withFacts(Facts other) {
+      return new Details(reference, other, mistake);
+    }
   }
 
-  /** Creates an assessment with no mistake, work list items or action plan. */
-  public Assessment(
-      Instant knownAt,
-      Instant about,
-      Optional<String> reference,
-      Facts facts,
-      List<ReviewStatus> reviews,
-      Optional<ReviewStatus> itself,
-      List<Attention> findings) {
-    this(
-        knownAt,
-        about,
-        reference,
-        facts,
-        reviews,
-        itself,
-        findings,
-        Optional.empty(),
-        List.of(),
-        ActionPlan.none());
+  /**
+   * The status of each pathway that the case follows.
+   *
+   * @param itself the duties of the case itself, independent of any review; empty if the framework
+   *     has none
+   */
+  public record Pathways(List<ReviewStatus> reviews, Optional<ReviewStatus> itself) {
+    public Pathways {
+      reviews = List.copyOf(reviews);
+    }
+
+    private Pathways mapReviews(UnaryOperator<ReviewStatus> change) {
+      return new Pathways(reviews.stream().map(change).toList(), itself);
+    }
+
+    private Pathways withNothingOwed(Reason reason) {
+      return new Pathways(
+          reviews.stream().map(review -> review.withNothingOwed(reason)).toList(),
+          itself.map(duties -> duties.withNothingOwed(reason)));
+    }
+  }
+
+  /**
+   * The entries that need someone's attention.
+   *
+   * @param findings the entries that need reconsidering after a correction or a breach
+   * @param workList the findings on the business unit's work list
+   */
+  public record Concerns(List<Attention> findings, List<WorkListItem> workList) {
+    public static final Concerns NONE = new Concerns(List.of(), List.of());
+
+    public Concerns {
+      findings = LazyList.orCopy(findings);
+      workList = LazyList.orCopy(workList);
+    }
+  }
+
+  public Instant knownAt() {
+    return times.knownAt();
+  }
+
+  public Instant about() {
+    return times.about();
+  }
+
+  public Optional<String> reference() {
+    return details.reference();
+  }
+
+  public Facts facts() {
+    return details.facts();
+  }
+
+  public Optional<OpenedByMistake> mistake() {
+    return details.mistake();
+  }
+
+  public List<ReviewStatus> reviews() {
+    return pathways.reviews();
+  }
+
+  public Optional<ReviewStatus> itself() {
+    return pathways.itself();
+  }
+
+  public List<Attention> findings() {
+    return concerns.findings();
+  }
+
+  public List<WorkListItem> toLookAt() {
+    return concerns.workList();
   }
 
   /** Returns a copy for a case opened by mistake: nothing is required, due or flagged. */
   public Assessment asOpenedByMistake(OpenedByMistake openedByMistake) {
     return new Assessment(
-        knownAt,
-        about,
-        reference,
-        facts,
-        reviews.stream().map(r -> r.withNothingOwed(openedByMistake.reason())).toList(),
-        itself.map(r -> r.withNothingOwed(openedByMistake.reason())),
-        List.of(),
-        Optional.of(openedByMistake),
-        List.of(),
+        times,
+        new Details(reference(), facts(), Optional.of(openedByMistake)),
+        pathways.withNothingOwed(openedByMistake.reason()),
+        Concerns.NONE,
         ActionPlan.none());
   }
 
   /** Returns a copy for an erased case, so that the missing data creates no new obligations. */
   public Assessment erased(Reason reason) {
-    return new Assessment(
-        knownAt,
-        about,
-        reference,
-        facts,
-        reviews.stream().map(r -> r.withNothingOwed(reason)).toList(),
-        itself.map(r -> r.withNothingOwed(reason)),
-        List.of(),
-        mistake,
-        List.of(),
-        plan);
+    return new Assessment(times, details, pathways.withNothingOwed(reason), Concerns.NONE, plan);
   }
 
   /**
@@ -99,11 +134,11 @@ public record Assessment(
    * until it has been dealt with.
    */
   public boolean concluded() {
-    return itself.stream()
+    return itself().stream()
             .flatMap(review -> review.steps().stream())
             .noneMatch(s -> s.state() == StepStatus.State.OPEN)
-        && reviews.stream().flatMap(r -> r.steps().stream()).allMatch(StepStatus::isDone)
-        && toLookAt.stream().noneMatch(WorkListItem::referral);
+        && reviews().stream().flatMap(r -> r.steps().stream()).allMatch(StepStatus::isDone)
+        && toLookAt().stream().noneMatch(WorkListItem::referral);
   }
 
   /**
@@ -114,93 +149,52 @@ public record Assessment(
     if (more.isEmpty()) {
       return this;
     }
-    Map<String, Value> all = new HashMap<>(facts.values());
+    Map<String, Value> all = new HashMap<>(facts().values());
     all.putAll(more);
     Facts known = new Facts(all);
-    return new Assessment(
-        knownAt,
-        about,
-        reference,
-        known,
-        reviews.stream().map(r -> r.testedOn(known)).toList(),
-        itself,
-        findings,
-        mistake,
-        toLookAt,
-        plan);
+    Pathways retested = pathways.mapReviews(review -> review.testedOn(known));
+    return new Assessment(times, details.withFacts(known), retested, concerns, plan);
   }
 
   /** Returns a copy for a later instant within its {@link AssessmentValidity validity}. */
   public Assessment advancedTo(Instant now) {
-    return new Assessment(
-        now, now, reference, facts, reviews, itself, findings, mistake, toLookAt, plan);
+    return new Assessment(new Times(now, now), details, pathways, concerns, plan);
   }
 
   /** Returns a copy with the case's final reference. */
   public Assessment called(String given) {
     return new Assessment(
-        knownAt,
-        about,
-        Optional.of(given),
-        facts,
-        reviews,
-        itself,
-        findings,
-        mistake,
-        toLookAt,
-        plan);
+        times, new Details(Optional.of(given), facts(), mistake()), pathways, concerns, plan);
   }
 
   /** Returns a copy without these steps and their available actions. */
   public Assessment without(List<HiddenStep> unseen) {
-    return new Assessment(
-        knownAt,
-        about,
-        reference,
-        facts,
-        reviews.stream().map(r -> r.without(unseen)).toList(),
-        itself,
-        findings,
-        mistake,
-        toLookAt,
-        plan);
+    return redacted(review -> review.without(unseen));
   }
 
   /** The same with each review as it is shown to one reader. */
   public Assessment redacted(UnaryOperator<ReviewStatus> redaction) {
-    return new Assessment(
-        knownAt,
-        about,
-        reference,
-        facts,
-        reviews.stream().map(redaction).toList(),
-        itself,
-        findings,
-        mistake,
-        toLookAt,
-        plan);
+    return new Assessment(times, details, pathways.mapReviews(redaction), concerns, plan);
   }
 
   /** Returns the only review of a matter; empty for a case. */
   public Optional<ReviewStatus> matter() {
-    return reviews.stream().filter(review -> review.type().isMatter()).findFirst();
+    return reviews().stream().filter(review -> review.type().isMatter()).findFirst();
   }
 
   /** Returns every review, followed by the case itself if it has duties of its own. */
   public List<ReviewStatus> all() {
-    return Stream.concat(reviews.stream(), itself.stream()).toList();
+    return Stream.concat(reviews().stream(), itself().stream()).toList();
   }
 
   /** Returns a copy that shows only which reviews exist. */
   public Assessment withheld() {
     return new Assessment(
-        knownAt,
-        about,
-        reference,
-        Facts.none(),
-        reviews.stream().map(ReviewStatus::withheld).toList(),
-        Optional.empty(),
-        List.of());
+        times,
+        new Details(reference(), Facts.none(), Optional.empty()),
+        new Pathways(reviews().stream().map(ReviewStatus::withheld).toList(), Optional.empty()),
+        Concerns.NONE,
+        ActionPlan.none());
   }
 
   /** Returns the status of one review, or of the case itself if the id is empty. */

@@ -33,20 +33,17 @@ record EscalationDeadlines(
             + owner.name()
             + ".";
     return new StepDeadline(
-        review.id(),
-        step.id(),
-        "Settle the disagreement: " + step.name(),
-        position.rule(facts),
-        owner.code(),
-        owner.name(),
-        false,
-        time.isLate(about) ? StepDeadline.State.OVERDUE : StepDeadline.State.OPEN,
-        Optional.of(time),
-        Optional.empty(),
+        new StepDeadline.Requirement(
+            review.id(),
+            step.id(),
+            "Settle the disagreement: " + step.name(),
+            position.rule(facts),
+            false),
+        StepDeadline.Party.of(owner.code(), owner.name()),
+        StepDeadline.Basis.of(Optional.of(time), position.sequence()),
         Optional.of(time.tooLateFrom()),
         message,
-        position.sequence(),
-        Optional.empty(),
+        time.isLate(about) ? StepDeadline.State.OVERDUE : StepDeadline.State.OPEN,
         Optional.empty());
   }
 }

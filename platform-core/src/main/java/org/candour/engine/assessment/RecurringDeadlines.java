@@ -68,20 +68,18 @@ record RecurringDeadlines(
   private static StepDeadline at(
       StepDeadline due, DeadlineCalculation on, StepDeadline.State state, String message) {
     return new StepDeadline(
-        due.review(),
-        due.step(),
-        due.stepName(),
-        due.rule(),
-        due.responsibleParty(),
-        due.owesName(),
-        due.target(),
-        state,
-        Optional.of(on),
-        due.opens(),
+        due.requirement(),
+        StepDeadline.Party.of(due.responsibleParty(), due.owesName()),
+        new StepDeadline.Basis(
+            Optional.of(on),
+            due.opens(),
+            due.anchorSequence(),
+            Optional.empty(),
+            due.barred(),
+            List.of()),
         Optional.of(on.tooLateFrom()),
         message + due.message(),
-        due.anchorSequence(),
-        Optional.empty(),
-        due.barred());
+        state,
+        Optional.empty());
   }
 }

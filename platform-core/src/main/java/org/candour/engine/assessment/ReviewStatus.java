@@ -134,20 +134,8 @@ public record ReviewStatus(
             .filter(u -> u.review().equals(review))
             .map(u -> u.step().id())
             .collect(Collectors.toSet());
-    return new ReviewStatus(
-        review,
-        type,
-        version,
-        opened,
-        agency,
-        tests,
-        steps.stream().filter(s -> !gone.contains(s.step().id())).toList(),
-        offers.stream().filter(o -> !gone.contains(o.step())).toList(),
-        closed,
-        ended,
-        prohibited,
-        namedOn,
-        withoutReport);
+    return with(steps.stream().filter(status -> !gone.contains(status.step().id())).toList())
+        .withOffers(offers.stream().filter(offer -> !gone.contains(offer.step())).toList());
   }
 
   ReviewStatus withheld() {

@@ -17,84 +17,73 @@ import org.candour.domain.time.LondonTime;
 /**
  * A deadline: who owes a step, by when, and counted from what.
  *
- * @param responsibleParty the code of the responsible party; the individual agency if each involved
- *     agency owes it
- * @param owesName that party's display name
- * @param calculation how the date was calculated; empty if its anchor has not occurred or no limit
- *     is set
- * @param opens the start of the window, before which it is too early
  * @param message a full description, even if there is no date
- * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time it
- *     identifies the occurrence
- * @param extendedFrom the due date before any extension
- * @param barred the blackout days
  * @param met when it was met; empty until then
- * @param unassignedReason a message if no one holds the responsible role; otherwise empty
- * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
  */
 public record StepDeadline(
-    String review,
-    String step,
-    String stepName,
-    Rule rule,
-    String responsibleParty,
-    String owesName,
-    boolean target,
-    State state,
-    Optional<DeadlineCalculation> calculation,
-    Optional<DeadlineCalculation> opens,
+    Requirement requirement,
+    Party party,
+    Basis basis,
     Optional<Instant> dueBefore,
     String message,
-    long anchorSequence,
-    Optional<LocalDate> extendedFrom,
-    Optional<BlackoutDays> barred,
-    Optional<EventTime> met,
-    Optional<String> unassignedReason,
-    List<Clock> clocks) {
-  /** One of several clocks of a limit, and the deadline that it gives on its own. */
-  public record Clock(DeadlineAnchor anchor, DeadlineCalculation closes) {}
+    State state,
+    Optional<EventTime> met) {
 
-  public StepDeadline {
-    clocks = List.copyOf(clocks);
+  /** The step that is due, and the rule that sets its time limit or target. */
+  public record Requirement(
+      String review, String step, String stepName, Rule rule, boolean target) {}
+
+  /**
+   * The responsible party; the individual agency if each involved agency owes the step.
+   *
+   * @param unassignedReason a message if no one holds the responsible role; otherwise empty
+   */
+  public record Party(String code, String name, Optional<String> unassignedReason) {
+    public static Party of(String code, String name) {
+      return new Party(code, name, Optional.empty());
+    }
   }
 
-  /** Creates a deadline that has not been met. */
-  public StepDeadline(
-      String review,
-      String step,
-      String stepName,
-      Rule rule,
-      String owes,
-      String owesName,
-      boolean target,
-      State state,
-      Optional<DeadlineCalculation> reckoning,
+  /**
+   * How the due time was reached.
+   *
+   * @param calculation empty if its anchor has not occurred or no limit is set
+   * @param opens the start of the window, before which it is too early
+   * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time
+   *     it identifies the occurrence
+   * @param extendedFrom the due date before any extension
+   * @param barred the blackout days
+   * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
+   */
+  public record Basis(
+      Optional<DeadlineCalculation> calculation,
       Optional<DeadlineCalculation> opens,
-      Optional<Instant> dueBefore,
-      String message,
       long anchorSequence,
       Optional<LocalDate> extendedFrom,
-      Optional<BlackoutDays> barred) {
-    this(
-        review,
-        step,
-        stepName,
-        rule,
-        owes,
-        owesName,
-        target,
-        state,
-        reckoning,
-        opens,
-        dueBefore,
-        message,
-        anchorSequence,
-        extendedFrom,
-        barred,
-        Optional.empty(),
-        Optional.empty(),
-        List.of());
+      Optional<BlackoutDays> barred,
+      List<Clock> clocks) {
+    public Basis {
+      clocks = List.copyOf(clocks);
+    }
+
+    /** Creates a basis with no window, extension or blackout. */
+    public static Basis of(Optional<DeadlineCalculation> calculation, long anchorSequence) {
+      return new Basis(
+          calculation,
+          Optional.empty(),
+          anchorSequence,
+          Optional.empty(),
+          Optional.empty(),
+          List.of());
+    }
+
+    private Basis withoutClocks() {
+      return new Basis(calculation, opens, anchorSequence, extendedFrom, barred, List.of());
+    }
   }
+
+  /** One of several clocks of a limit, and the deadline that it gives on its own. */
+  public record Clock(DeadlineAnchor anchor, DeadlineCalculation closes) {}
 
   /** Orders by due time, with undated deadlines last. */
   public static final Comparator<StepDeadline> SOONEST =
@@ -114,10 +103,66 @@ public record StepDeadline(
     NO_LONGER_ASKED
   }
 
+  public String review() {
+    return requirement.review();
+  }
+
+  public String step() {
+    return requirement.step();
+  }
+
+  public String stepName() {
+    return requirement.stepName();
+  }
+
+  public Rule rule() {
+    return requirement.rule();
+  }
+
+  public boolean target() {
+    return requirement.target();
+  }
+
+  public String responsibleParty() {
+    return party.code();
+  }
+
+  public String owesName() {
+    return party.name();
+  }
+
+  public Optional<String> unassignedReason() {
+    return party.unassignedReason();
+  }
+
+  public Optional<DeadlineCalculation> calculation() {
+    return basis.calculation();
+  }
+
+  public Optional<DeadlineCalculation> opens() {
+    return basis.opens();
+  }
+
+  public long anchorSequence() {
+    return basis.anchorSequence();
+  }
+
+  public Optional<LocalDate> extendedFrom() {
+    return basis.extendedFrom();
+  }
+
+  public Optional<BlackoutDays> barred() {
+    return basis.barred();
+  }
+
+  public List<Clock> clocks() {
+    return basis.clocks();
+  }
+
   /** The agency that owes it, where each agency answers separately. */
   public Optional<String> agency() {
-    return responsibleParty.startsWith("agency:")
-        ? Optional.of(responsibleParty.substring("agency:".length()))
+    return responsibleParty().startsWith("agency:")
+        ? Optional.of(responsibleParty().substring("agency:".length()))
         : Optional.empty();
   }
 
@@ -128,12 +173,7 @@ public record StepDeadline(
 
   /** Returns a copy with the time at which it was met. */
   StepDeadline met(Optional<EventTime> when) {
-    return with(when, unassignedReason, clocks);
-  }
-
-  /** Returns a copy with the running clocks of its limit. */
-  StepDeadline withClocks(List<Clock> running) {
-    return running.isEmpty() ? this : with(met, unassignedReason, running);
+    return new StepDeadline(requirement, party, basis, dueBefore, message, state, when);
   }
 
   /**
@@ -144,23 +184,16 @@ public record StepDeadline(
     if (!isOpen()) {
       return this;
     }
-    boolean missed = !target && dueBefore.filter(end -> !decided.start().isBefore(end)).isPresent();
+    boolean missed =
+        !target() && dueBefore.filter(end -> !decided.start().isBefore(end)).isPresent();
     return new StepDeadline(
-        review,
-        step,
-        stepName,
-        rule,
-        responsibleParty,
-        owesName,
-        target,
-        missed ? State.MISSED : State.NO_LONGER_ASKED,
-        calculation,
-        opens,
+        requirement,
+        Party.of(party.code(), party.name()),
+        basis.withoutClocks(),
         dueBefore,
         message,
-        anchorSequence,
-        extendedFrom,
-        barred);
+        missed ? State.MISSED : State.NO_LONGER_ASKED,
+        Optional.empty());
   }
 
   /** Returns a copy that is due earlier than calculated, because another step waits for it. */
@@ -177,67 +210,36 @@ public record StepDeadline(
             + waiting
             + "” waits for it and non-working days do not move that deadline. It would otherwise be "
             + message;
-    return new StepDeadline(
-        review,
-        step,
-        stepName,
-        rule,
-        responsibleParty,
-        owesName,
-        target,
-        capped,
-        calculation,
-        opens,
-        Optional.of(end),
-        why,
-        anchorSequence,
-        extendedFrom,
-        barred,
-        met,
-        unassignedReason,
-        clocks);
+    return new StepDeadline(requirement, party, basis, Optional.of(end), why, capped, met);
   }
 
   /**
    * Returns the later deadline that it would have without {@link ClosureCap}; empty if not capped.
    */
   public Optional<DeadlineCalculation> uncapped() {
-    return calculation.filter(
-        own -> extendedFrom.isEmpty() && dueBefore.filter(own.tooLateFrom()::isAfter).isPresent());
+    return calculation()
+        .filter(
+            own ->
+                extendedFrom().isEmpty()
+                    && dueBefore.filter(own.tooLateFrom()::isAfter).isPresent());
   }
 
   /** Returns a copy that notes if the responsible role is vacant. */
   StepDeadline owedBy(OwnerVacancyCheck vacancies) {
-    return isOpen() ? with(met, vacancies.vacancyMessage(responsibleParty), clocks) : this;
-  }
-
-  private StepDeadline with(Optional<EventTime> when, Optional<String> left, List<Clock> running) {
-    return new StepDeadline(
-        review,
-        step,
-        stepName,
-        rule,
-        responsibleParty,
-        owesName,
-        target,
-        state,
-        calculation,
-        opens,
-        dueBefore,
-        message,
-        anchorSequence,
-        extendedFrom,
-        barred,
-        when,
-        left,
-        running);
+    if (!isOpen()) {
+      return this;
+    }
+    Party checked = new Party(party.code(), party.name(), vacancies.vacancyMessage(party.code()));
+    return new StepDeadline(requirement, checked, basis, dueBefore, message, state, met);
   }
 
   /** Describes how late it was met, or is now, in the unit of its limit. Empty if it is on time. */
   public Optional<String> late(Instant now) {
-    return state == State.MET_LATE
-        ? met.flatMap(this::lateAt)
-        : state == State.OVERDUE ? lateAt(new AtInstant(now)) : Optional.empty();
+    return switch (state) {
+      case MET_LATE -> met.flatMap(this::lateAt);
+      case OVERDUE -> lateAt(new AtInstant(now));
+      default -> Optional.empty();
+    };
   }
 
   /**
@@ -246,10 +248,12 @@ public record StepDeadline(
   public Optional<String> lateAt(EventTime when) {
     return dueBefore.flatMap(
         before ->
-            calculation.flatMap(
-                deadlineCalculation ->
-                    new Lateness(unit(deadlineCalculation), before, deadlineCalculation.calendar())
-                        .at(when)));
+            calculation()
+                .flatMap(
+                    deadlineCalculation ->
+                        new Lateness(
+                                unit(deadlineCalculation), before, deadlineCalculation.calendar())
+                            .at(when)));
   }
 
   /** Describes progress, such as "Day 14 of 15 working days". Empty if that does not apply. */
@@ -258,24 +262,24 @@ public record StepDeadline(
         ? Optional.empty()
         : day()
             .flatMap(
-                last -> calculation.flatMap(r -> Lateness.dayOf(r, last, LondonTime.dayOf(now))));
+                last -> calculation().flatMap(r -> Lateness.dayOf(r, last, LondonTime.dayOf(now))));
   }
 
   /** Extensions run to the end of a day, so an extended limit no longer counts in hours. */
   private Optional<Limit> unit(DeadlineCalculation deadlineCalculation) {
     return Optional.of(deadlineCalculation.limit())
-        .filter(limit -> !limit.endsAtExactTime() || extendedFrom.isEmpty());
+        .filter(limit -> !limit.endsAtExactTime() || extendedFrom().isEmpty());
   }
 
   /** Returns why the due date is not a working day, or empty if it is one. */
   public Optional<String> closed() {
-    return day().flatMap(day -> calculation.flatMap(r -> r.calendar().closed(day)));
+    return day().flatMap(day -> calculation().flatMap(r -> r.calendar().closed(day)));
   }
 
   /** Returns the full description, adding that a counted due date is not a working day. */
   public String messageWithClosure() {
     return message
-        + day().flatMap(day -> calculation.map(r -> r.calendar().closedNotice(day))).orElse("");
+        + day().flatMap(day -> calculation().map(r -> r.calendar().closedNotice(day))).orElse("");
   }
 
   /** Returns the last day on which it is on time. */

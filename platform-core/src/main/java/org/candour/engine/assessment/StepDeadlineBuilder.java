@@ -210,23 +210,24 @@ record StepDeadlineBuilder(
                 () ->
                     calculated.message() + extended.map(clock.calendar()::closedNotice).orElse(""));
     return new StepDeadline(
+        new StepDeadline.Requirement(
             review.id(),
             status.step().id(),
             status.step().taskName(),
             limit.rule(),
-            owedBy.code(),
-            owedBy.name(),
-            limit.target(),
-            state(status, limit, before, isRunning(status, limit, calculated)),
+            limit.target()),
+        StepDeadline.Party.of(owedBy.code(), owedBy.name()),
+        new StepDeadline.Basis(
             calculated.closes(),
             calculated.opens(),
-            before,
-            message,
             calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
-            calculated.barred())
-        .met(status.met())
-        .withClocks(clock.runningClocks(limit.shape()));
+            calculated.barred(),
+            clock.runningClocks(limit.shape())),
+        before,
+        message,
+        state(status, limit, before, isRunning(status, limit, calculated)),
+        status.met());
   }
 
   /**

@@ -254,20 +254,12 @@ final class StepItemsReader {
       Step step, Owner owner, LocalDate day, long sequence, String introduction) {
     Instant end = LondonTime.endOf(day);
     return new StepDeadline(
-        review.id(),
-        step.id(),
-        step.taskName(),
-        step.rule(),
-        owner.code(),
-        owner.name(),
-        false,
-        about.isBefore(end) ? StepDeadline.State.OPEN : StepDeadline.State.OVERDUE,
-        Optional.empty(),
-        Optional.empty(),
+        new StepDeadline.Requirement(review.id(), step.id(), step.taskName(), step.rule(), false),
+        StepDeadline.Party.of(owner.code(), owner.name()),
+        StepDeadline.Basis.of(Optional.empty(), sequence),
         Optional.of(end),
         introduction + LondonTime.format(day) + ".",
-        sequence,
-        Optional.empty(),
+        about.isBefore(end) ? StepDeadline.State.OPEN : StepDeadline.State.OVERDUE,
         Optional.empty());
   }
 

@@ -14,189 +14,187 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
 
-/**
- * The status of one step.
- *
- * @param waitsFor the reasons why it cannot start yet; empty unless it is waiting
- * @param outcome the id of its option, outcome or answer
- * @param sequence the sequence number of the entry that met it
- * @param met when it was met
- * @param planned its latest planned date
- * @param byAgency each agency's answer if agencies answer individually, as an empty string if
- *     withheld; a missing agency still owes one
- * @param escalation the level that a disagreement has reached or was settled at; empty if there is
- *     none
- * @param history the endorsement history
- * @param overtaken whether a decision closed it as no longer needed; its state is then {@code
- *     NOT_ASKED}, but it may still be recorded
- */
+/** The status of one step. */
 public record StepStatus(
-    Step step,
-    State state,
-    List<Reason> waitsFor,
-    List<StepDeadline> due,
-    Optional<String> outcome,
-    Optional<String> outcomeLabel,
-    Optional<Long> sequence,
-    Optional<EventTime> met,
-    Optional<EventTime> planned,
-    Map<String, String> byAgency,
-    Optional<EscalationPosition> escalation,
-    EndorsementHistory history,
-    boolean overtaken) {
-  public StepStatus {
-    waitsFor = LazyList.orCopy(waitsFor);
-    due = List.copyOf(due);
-    byAgency = Map.copyOf(byAgency);
+    Step step, Readiness readiness, Schedule schedule, Result result, Responses responses) {
+
+  /**
+   * Whether a step can be done.
+   *
+   * @param waitsFor the reasons why it cannot start yet; empty unless it is waiting
+   * @param overtaken whether a decision closed it as no longer needed; its state is then {@code
+   *     NOT_ASKED}, but it may still be recorded
+   */
+  public record Readiness(State state, List<Reason> waitsFor, boolean overtaken) {
+    public Readiness {
+      waitsFor = LazyList.orCopy(waitsFor);
+    }
   }
 
-  /** Creates the status of a step that no decision has overtaken. */
-  public StepStatus(
-      Step step,
-      State state,
-      List<Reason> waitsFor,
-      List<StepDeadline> due,
+  /** A step's deadlines and its latest planned date. */
+  public record Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
+    static final Schedule NONE = new Schedule(List.of(), Optional.empty());
+
+    public Schedule {
+      due = List.copyOf(due);
+    }
+  }
+
+  /**
+   * How and when a step was met.
+   *
+   * @param outcome the id of its option, outcome or answer
+   * @param sequence the sequence number of the entry that met it
+   */
+  public record Result(
       Optional<String> outcome,
       Optional<String> outcomeLabel,
       Optional<Long> sequence,
-      Optional<EventTime> met,
-      Optional<EventTime> planned,
+      Optional<EventTime> met) {
+    static final Result NONE = timeOnly(Optional.empty());
+
+    /** Creates a result that shows neither the outcome nor its entry. */
+    public static Result timeOnly(Optional<EventTime> met) {
+      return new Result(Optional.empty(), Optional.empty(), Optional.empty(), met);
+    }
+  }
+
+  /**
+   * How agencies, decision makers and endorsers have responded to a step.
+   *
+   * @param byAgency each agency's answer if agencies answer individually, as an empty string if
+   *     withheld; a missing agency still owes one
+   * @param escalation the level that a disagreement has reached or was settled at; empty if there
+   *     is none
+   */
+  public record Responses(
       Map<String, String> byAgency,
-      Optional<EscalationPosition> ladder,
+      Optional<EscalationPosition> escalation,
       EndorsementHistory history) {
-    this(
-        step,
-        state,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        ladder,
-        history,
-        false);
+    static final Responses NONE =
+        new Responses(Map.of(), Optional.empty(), EndorsementHistory.none());
+
+    public Responses {
+      byAgency = Map.copyOf(byAgency);
+    }
+  }
+
+  public State state() {
+    return readiness.state();
+  }
+
+  public List<Reason> waitsFor() {
+    return readiness.waitsFor();
+  }
+
+  public boolean overtaken() {
+    return readiness.overtaken();
+  }
+
+  public List<StepDeadline> due() {
+    return schedule.due();
+  }
+
+  public Optional<EventTime> planned() {
+    return schedule.planned();
+  }
+
+  public Optional<String> outcome() {
+    return result.outcome();
+  }
+
+  public Optional<String> outcomeLabel() {
+    return result.outcomeLabel();
+  }
+
+  public Optional<Long> sequence() {
+    return result.sequence();
+  }
+
+  public Optional<EventTime> met() {
+    return result.met();
+  }
+
+  public Map<String, String> byAgency() {
+    return responses.byAgency();
+  }
+
+  public Optional<EscalationPosition> escalation() {
+    return responses.escalation();
+  }
+
+  public EndorsementHistory history() {
+    return responses.history();
+  }
+
+  public StepStatus with(Readiness other) {
+    return new StepStatus(step, other, schedule, result, responses);
+  }
+
+  public StepStatus with(Schedule other) {
+    return new StepStatus(step, readiness, other, result, responses);
+  }
+
+  public StepStatus with(Result other) {
+    return new StepStatus(step, readiness, schedule, other, responses);
+  }
+
+  private StepStatus with(Responses other) {
+    return new StepStatus(step, readiness, schedule, result, other);
   }
 
   /** Returns a copy that is closed as no longer needed, keeping its deadlines and answers. */
   public StepStatus asOvertaken(Reason reason) {
-    return new StepStatus(
-        step,
-        State.NOT_ASKED,
-        List.of(reason),
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalation,
-        history,
-        true);
+    return with(new Readiness(State.NOT_ASKED, List.of(reason), true));
   }
 
   /** Creates the status of a step that has not been done. */
-  static StepStatus withoutDetails(Step step, State state, List<Reason> waits) {
+  public static StepStatus withoutDetails(Step step, State state, List<Reason> waits) {
     return new StepStatus(
-        step,
-        state,
-        waits,
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        EndorsementHistory.none());
+        step, new Readiness(state, waits, false), Schedule.NONE, Result.NONE, Responses.NONE);
   }
 
   /** Creates the status of a decision in disagreement. */
-  static StepStatus escalated(Step step, Optional<EscalationPosition> ladder) {
-    return new StepStatus(
-        step,
-        State.WITH_LADDER,
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Map.of(),
-        ladder,
-        EndorsementHistory.none());
+  static StepStatus escalated(Step step, Optional<EscalationPosition> position) {
+    return withoutDetails(step, State.WITH_LADDER, List.of()).withEscalation(position);
   }
 
   /** Creates the status of a step met by an entry, with the outcome's id and label. */
   static StepStatus met(Step step, KnownEntry by, String outcome, String label) {
-    return new StepStatus(
-        step,
-        State.MET,
-        List.of(),
-        List.of(),
-        Optional.of(outcome),
-        Optional.of(label),
-        Optional.of(by.sequence()),
-        Optional.of(by.happened()),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        EndorsementHistory.none());
+    Result result =
+        new Result(
+            Optional.of(outcome),
+            Optional.of(label),
+            Optional.of(by.sequence()),
+            Optional.of(by.happened()));
+    return withoutDetails(step, State.MET, List.of()).with(result);
   }
 
   /** Creates the status of a step with a deemed answer. */
   static StepStatus deemed(Step step, DeemedAnswer silent, String label, int sentBack) {
-    return new StepStatus(
-        step,
-        State.MET,
-        List.of(),
-        List.of(),
-        Optional.of(silent.outcome()),
-        Optional.of(label),
-        Optional.empty(),
-        Optional.of(silent.when()),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        new EndorsementHistory(sentBack, Optional.of(silent)));
+    Result result =
+        new Result(
+            Optional.of(silent.outcome()),
+            Optional.of(label),
+            Optional.empty(),
+            Optional.of(silent.when()));
+    return withoutDetails(step, State.MET, List.of())
+        .with(result)
+        .withHistory(new EndorsementHistory(sentBack, Optional.of(silent)));
+  }
+
+  private StepStatus withHistory(EndorsementHistory history) {
+    return with(new Responses(byAgency(), escalation(), history));
   }
 
   StepStatus answering(int sentBack) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalation,
-        new EndorsementHistory(sentBack, history.silence()));
+    return withHistory(new EndorsementHistory(sentBack, history().silence()));
   }
 
   /** Returns a copy in which an endorser's answer has replaced the decision. */
   StepStatus replaced(String option, String label, EventTime since) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        Optional.of(option),
-        Optional.of(label),
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalation,
-        new EndorsementHistory(0, Optional.empty(), Optional.of(since)));
+    return with(new Result(Optional.of(option), Optional.of(label), sequence(), met()))
+        .withHistory(new EndorsementHistory(0, Optional.empty(), Optional.of(since)));
   }
 
   /**
@@ -204,24 +202,25 @@ public record StepStatus(
    * decision's own lateness depends on when it was first made.
    */
   Optional<EventTime> since() {
-    return history.instead().or(() -> met);
+    return history().instead().or(() -> met());
   }
 
   /** Returns whether the step is met or not required. */
   public boolean isDone() {
-    return state == State.MET || state == State.NOT_ASKED;
+    return state() == State.MET || state() == State.NOT_ASKED;
   }
 
   /** Returns the current escalation level's deadline, if it has a limit. */
   public Optional<StepDeadline> escalationDeadline() {
-    return escalation.flatMap(
-        position ->
-            due.stream().filter(d -> d.anchorSequence() == position.sequence()).findFirst());
+    return escalation()
+        .flatMap(
+            position ->
+                due().stream().filter(d -> d.anchorSequence() == position.sequence()).findFirst());
   }
 
   /** Returns the level that a disagreement has reached or was settled at. */
   public Optional<EscalationPosition> escalationPosition() {
-    return escalation;
+    return escalation();
   }
 
   /**
@@ -229,26 +228,13 @@ public record StepStatus(
    * disagreement, otherwise its owner. Empty if that level's owner is unknown.
    */
   public Optional<Owner> takenBy(Facts facts) {
-    return state == State.WITH_LADDER || escalation.isPresent()
+    return state() == State.WITH_LADDER || escalation().isPresent()
         ? escalationPosition().flatMap(position -> position.settles(facts))
         : Optional.of(step.owner());
   }
 
   StepStatus withEscalation(Optional<EscalationPosition> escalationPosition) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalationPosition,
-        history,
-        overtaken);
+    return with(new Responses(byAgency(), escalationPosition, history()));
   }
 
   /** Returns a copy with further reasons to wait. */
@@ -256,107 +242,29 @@ public record StepStatus(
     if (more.isEmpty()) {
       return this;
     }
-    List<Reason> all = new ArrayList<>(waitsFor);
+    List<Reason> all = new ArrayList<>(waitsFor());
     all.addAll(more);
-    return new StepStatus(
-        step,
-        state == State.OPEN ? State.WAITS : state,
-        all,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalation,
-        history,
-        overtaken);
+    return with(new Readiness(state() == State.OPEN ? State.WAITS : state(), all, overtaken()));
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        stepDeadlines,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalation,
-        history,
-        overtaken);
+    return with(new Schedule(stepDeadlines, planned()));
   }
 
   StepStatus metAt(EventTime when) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        Optional.of(when),
-        planned,
-        byAgency,
-        escalation,
-        history,
-        overtaken);
+    return with(new Result(outcome(), outcomeLabel(), sequence(), Optional.of(when)));
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        day,
-        byAgency,
-        escalation,
-        history,
-        overtaken);
+    return with(new Schedule(due(), day));
   }
 
   StepStatus withState(State other) {
-    return new StepStatus(
-        step,
-        other,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        byAgency,
-        escalation,
-        history,
-        overtaken);
+    return with(new Readiness(other, waitsFor(), overtaken()));
   }
 
-  StepStatus answeredBy(Map<String, String> agencies) {
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        outcome,
-        outcomeLabel,
-        sequence,
-        met,
-        planned,
-        agencies,
-        escalation,
-        history,
-        overtaken);
+  public StepStatus answeredBy(Map<String, String> agencies) {
+    return with(new Responses(agencies, escalation(), history()));
   }
 
   /**
@@ -366,22 +274,11 @@ public record StepStatus(
    * @param whole whether to redact the step's outcome too
    */
   public StepStatus withholding(Set<String> own, boolean whole) {
-    Map<String, String> left = new HashMap<>(byAgency);
+    Map<String, String> left = new HashMap<>(byAgency());
     left.replaceAll((agency, answer) -> own.contains(agency) ? answer : "");
-    return new StepStatus(
-        step,
-        state,
-        waitsFor,
-        due,
-        whole ? Optional.empty() : outcome,
-        whole ? Optional.empty() : outcomeLabel,
-        sequence,
-        met,
-        planned,
-        left,
-        escalation,
-        history,
-        overtaken);
+    Result shown =
+        whole ? new Result(Optional.empty(), Optional.empty(), sequence(), met()) : result;
+    return answeredBy(left).with(shown);
   }
 
   /** Returns a copy with only one agency's deadlines, for a step that agencies owe individually. */
@@ -390,14 +287,16 @@ public record StepStatus(
         .map(
             a ->
                 withDeadlines(
-                    due.stream().filter(d -> d.responsibleParty().equals("agency:" + a)).toList()))
+                    due().stream()
+                        .filter(d -> d.responsibleParty().equals("agency:" + a))
+                        .toList()))
         .orElse(this);
   }
 
   /** Returns the ids of the agencies that are asked or have answered. */
   public Set<String> agencies() {
     Set<String> agencies = new TreeSet<>(byAgency().keySet());
-    due.stream().flatMap(deadline -> deadline.agency().stream()).forEach(agencies::add);
+    due().stream().flatMap(deadline -> deadline.agency().stream()).forEach(agencies::add);
     return agencies;
   }
 

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.CaseFile;
@@ -44,18 +45,24 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     CaseJournalIndex index = new CaseJournalIndex(knownAt, caseFile);
     List<ReviewStatus> alone = reviewsInIsolation(index);
     DisagreementBlocks blocks = new DisagreementBlocks(alone, index.facts());
-    Assessment assessment =
-        new Assessment(
-            knownAt,
-            about,
-            index.reference(),
-            index.facts(),
+    Assessment.Pathways pathways =
+        new Assessment.Pathways(
             alone.stream().map(r -> r.blockedBy(blocks)).toList(),
             index
                 .itself()
-                .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone)),
-            List.of());
-    return ended(index, assessment);
+                .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone)));
+    return assessment(index, pathways, Assessment.Concerns.NONE, ActionPlan.none());
+  }
+
+  private Assessment assessment(
+      CaseJournalIndex index,
+      Assessment.Pathways pathways,
+      Assessment.Concerns concerns,
+      ActionPlan plan) {
+    Assessment.Times times = new Assessment.Times(knownAt, about);
+    Assessment.Details details =
+        new Assessment.Details(index.reference(), index.facts(), Optional.empty());
+    return ended(index, new Assessment(times, details, pathways, concerns, plan));
   }
 
   /** Nothing is owed in a case that was opened by mistake or has been erased. */
@@ -78,22 +85,16 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     AttentionItemSelector selector = new AttentionItemSelector(index);
     List<Attention> findings =
         new LazyList<>(() -> selector.unresolved(new OpenFindings(caseFile, index, reviews).all()));
-    Assessment assessment =
-        new Assessment(
-            knownAt,
-            about,
-            index.reference(),
-            index.facts(),
+    Assessment.Pathways pathways =
+        new Assessment.Pathways(
             reviews.stream().map(r -> withOffers(index, r, findings, blocks)).toList(),
             index
                 .itself()
                 .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone))
-                .map(review -> withOffers(index, review, findings, blocks)),
-            findings,
-            Optional.empty(),
-            new LazyList<>(() -> selector.all(findings)),
-            index.plan());
-    return ended(index, assessment);
+                .map(review -> withOffers(index, review, findings, blocks)));
+    Assessment.Concerns concerns =
+        new Assessment.Concerns(findings, new LazyList<>(() -> selector.all(findings)));
+    return assessment(index, pathways, concerns, index.plan());
   }
 
   private ReviewStatus withOffers(

@@ -3,10 +3,8 @@ package org.candour.application.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,22 +73,19 @@ class ApproverTest {
       };
 
   private static Framework approvedBySchools(Framework plain) {
-    RecordComponent[] parts = Framework.class.getRecordComponents();
-    try {
-      Object[] values = new Object[parts.length];
-      for (int i = 0; i < parts.length; i++) {
-        values[i] =
-            parts[i].getName().equals("approving")
-                ? Set.of("head")
-                : parts[i].getAccessor().invoke(plain);
-      }
-      return Framework.class
-          .getDeclaredConstructor(
-              Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
-          .newInstance(values);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("a framework", e);
-    }
+    return new Framework(
+        plain.edition(),
+        plain.dayCounting(),
+        plain.glossary(),
+        plain.structure(),
+        plain.procedures(),
+        plain.rulebook(),
+        new Framework.Administration(
+            plain.access(),
+            Set.of("head"),
+            plain.reminders(),
+            plain.retention(),
+            plain.learning()));
   }
 
   private static AppointmentCommand.Appoint appointment(String person, String agency, String post) {

@@ -4,11 +4,15 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Post;
 import org.candour.domain.form.Field;
+import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
@@ -37,29 +41,17 @@ public final class FrameworkFixture {
       Map<String, EscalationPath> ladders,
       Map<String, Rule> rules) {
     return new Framework(
-        partnership,
-        name,
-        version,
-        inForceFrom,
-        changes,
-        counting,
-        assumedCounting,
-        bankHolidays,
-        words,
-        agencies,
-        posts,
-        bodies,
-        facts,
-        reviews,
-        ladders,
-        rules,
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        List.of(),
-        Optional.empty(),
-        CaseAccessRules.notSet());
+        new Framework.Edition(partnership, name, version, inForceFrom, changes),
+        new Framework.DayCounting(counting, assumedCounting, bankHolidays),
+        new Framework.Glossary(words, Map.of()),
+        new Framework.Structure(agencies, posts, bodies, Map.of()),
+        new Framework.Procedures(facts, reviews, Optional.empty(), ladders, Map.of()),
+        new Framework.Rulebook(rules, List.of(), Map.of(), Map.of()),
+        new Framework.Administration(
+            CaseAccessRules.notSet(),
+            Set.of(),
+            ReminderSchedule.defaults(),
+            RetentionRules.notSet(),
+            LearningRules.DEFAULT));
   }
 }

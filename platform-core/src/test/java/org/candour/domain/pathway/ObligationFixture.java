@@ -1,6 +1,7 @@
 package org.candour.domain.pathway;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
@@ -23,6 +24,22 @@ public final class ObligationFixture {
       List<Option> answers,
       List<Owner> tells) {
     return new Obligation(
-        id, name, rule, guard, limits, owner, questions, answers, tells, false, Set.of());
+        id,
+        name,
+        rule,
+        guard,
+        limits,
+        owner,
+        questions,
+        new Obligation.Responses(answers, Set.of(), false),
+        tells,
+        new Obligation.Completion(
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
+        StepLabels.NONE);
   }
 }

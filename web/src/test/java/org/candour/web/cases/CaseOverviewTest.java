@@ -14,6 +14,7 @@ import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -178,13 +179,11 @@ class CaseOverviewTest {
                         Set.of()))
             .toList();
     return new Assessment(
-        assessment.knownAt(),
-        assessment.about(),
-        assessment.reference(),
-        assessment.facts(),
-        reviews,
-        assessment.itself(),
-        List.of());
+        assessment.times(),
+        assessment.details(),
+        new Assessment.Pathways(reviews, assessment.itself()),
+        Assessment.Concerns.NONE,
+        ActionPlan.none());
   }
 
   @Test

@@ -79,34 +79,23 @@ class ReminderScheduleTest {
             Optional.empty(),
             Optional.empty()));
     return new Framework(
-        framework.partnership(),
-        framework.name(),
-        framework.version(),
-        framework.inForceFrom(),
-        framework.changes(),
-        framework.counting(),
-        framework.assumedCounting(),
-        framework.bankHolidays(),
-        framework.words(),
-        framework.agencies(),
-        framework.posts(),
-        framework.bodies(),
-        framework.facts(),
-        reviews,
-        framework.escalationPaths(),
-        framework.rules(),
-        framework.appointmentQuestions(),
-        framework.duties(),
-        framework.occasions(),
-        framework.papers(),
-        framework.tags(),
-        framework.additionalRules(),
-        framework.ofCase(),
-        framework.access(),
-        framework.approving(),
-        whole,
-        framework.retention(),
-        LearningRules.DEFAULT);
+        framework.edition(),
+        framework.dayCounting(),
+        framework.glossary(),
+        framework.structure(),
+        new Framework.Procedures(
+            framework.facts(),
+            reviews,
+            framework.ofCase(),
+            framework.escalationPaths(),
+            framework.papers()),
+        framework.rulebook(),
+        new Framework.Administration(
+            framework.access(),
+            framework.approving(),
+            whole,
+            framework.retention(),
+            LearningRules.DEFAULT));
   }
 
   /**

@@ -14,7 +14,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.engine.assessment.EndorsementHistory;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -85,19 +84,7 @@ class ContactPagesTest {
             .findFirst()
             .orElseThrow();
     StepStatus open =
-        new StepStatus(
-            step.status().step(),
-            StepStatus.State.OPEN,
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Map.of(),
-            Optional.empty(),
-            EndorsementHistory.none());
+        StepStatus.withoutDetails(step.status().step(), StepStatus.State.OPEN, List.of());
     ContactsView view =
         new ContactsView(
             waiting.caseView(),
