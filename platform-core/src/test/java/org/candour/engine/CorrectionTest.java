@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.answers;
 import static org.candour.engine.CaseScenario.chairedBy;
 import static org.candour.engine.CaseScenario.corrects;
@@ -35,6 +36,8 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -139,6 +142,19 @@ class CorrectionTest {
           story.caseFile().journal().get(2).verdict(),
           corrected.caseFile().journal().get(2).verdict());
     }
+  }
+
+  @Test
+  void finds_its_entry_by_sequence_number_in_a_whole_or_filtered_journal() {
+    Journal whole = story.caseFile().journal();
+    Journal filtered =
+        Journal.of(whole.stream().filter(entry -> entry.sequence() != CASE).toList());
+
+    assertThat(whole.find(FACTS).map(KnownEntry::sequence)).contains(FACTS);
+    assertThat(filtered.find(FACTS).map(KnownEntry::sequence)).contains(FACTS);
+    assertThat(filtered.find(CASE)).isEmpty();
+    assertThat(whole.find(0)).isEmpty();
+    assertThat(whole.find(Long.MAX_VALUE)).isEmpty();
   }
 
   @Nested

@@ -28,6 +28,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.Roster;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -46,10 +47,11 @@ record PeopleJournalScenario(
     PeopleFile empty =
         new PeopleFile(
             JournalSubject.ofPartnership("northshire"),
-            List.of(),
+            Journal.of(List.of()),
             new FrameworkHistory(List.of(NominatedGroupFixture.FRAMEWORK)),
             TestDates.CALENDAR,
-            true);
+            true,
+            false);
     return new PeopleJournalScenario(
         empty, at(when), new PersonId("operator"), EntryBasis.ACT, at(when));
   }
@@ -81,6 +83,7 @@ record PeopleJournalScenario(
             peopleFile.journal(),
             peopleFile.frameworks(),
             peopleFile.calendar(),
+            false,
             false);
     return new PeopleJournalScenario(kept, now, person, EntryBasis.ACT, now);
   }
@@ -99,10 +102,11 @@ record PeopleJournalScenario(
     PeopleFile longer =
         new PeopleFile(
             peopleFile.subject(),
-            all,
+            Journal.of(all),
             peopleFile.frameworks(),
             peopleFile.calendar(),
-            peopleFile.founding());
+            peopleFile.founding(),
+            false);
     return new PeopleJournalScenario(longer, now, by, EntryBasis.ACT, now);
   }
 

@@ -85,8 +85,10 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
    * behalf of others and is left out.
    */
   Stream<Party> referrers() {
-    return caseFile.journal().asOf(whole.knownAt()).known().stream()
-        .filter(known -> known.isActive() && known.event() instanceof ReviewOpened)
+    return caseFile
+        .journal()
+        .asOf(whole.knownAt())
+        .activeEntries(ReviewOpened.class)
         .filter(known -> whole.matter().isEmpty())
         .filter(
             known ->

@@ -31,6 +31,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -138,10 +139,11 @@ final class AnswerRedactor {
   }
 
   /** Returns the journal with the withheld answers removed. */
-  List<JournalEntry> redact(List<JournalEntry> journal, Set<Long> sequences) {
-    return journal.stream()
-        .map(entry -> sequences.contains(entry.sequence()) ? without(entry) : entry)
-        .toList();
+  Journal redact(List<JournalEntry> journal, Set<Long> sequences) {
+    return Journal.of(
+        journal.stream()
+            .map(entry -> sequences.contains(entry.sequence()) ? without(entry) : entry)
+            .toList());
   }
 
   private static JournalEntry without(JournalEntry entry) {

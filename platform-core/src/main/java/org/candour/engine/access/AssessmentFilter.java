@@ -12,7 +12,6 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.CommentEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -41,7 +40,7 @@ import org.candour.engine.validation.Journal;
  * @param shared the steps, or referrals, that the framework explicitly shares with the reader
  */
 record AssessmentFilter(
-    CaseFile caseFile, CaseReader reader, List<JournalEntry> visible, Set<ReviewStepKey> shared) {
+    CaseFile caseFile, CaseReader reader, Journal visible, Set<ReviewStepKey> shared) {
   private static final Reason WAITING =
       Reason.authority("Other tasks in the review must be completed first.");
   private static final Reason NOT_NEEDED = Reason.authority("This is no longer needed.");
@@ -72,7 +71,7 @@ record AssessmentFilter(
     ActionPlan plan =
         assessment.plan().isEmpty()
             ? assessment.plan()
-            : ActionPlan.of(Journal.of(visible).asOf(assessment.knownAt()).known());
+            : ActionPlan.of(visible.asOf(assessment.knownAt()).known());
     return new Assessment(
         assessment.times(),
         assessment.details().withFacts(facts),

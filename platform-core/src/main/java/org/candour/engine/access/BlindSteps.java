@@ -26,6 +26,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.Journal;
 
 /**
  * Steps that are taken blind to each other. The owner of one sees nothing of the other, or of what
@@ -81,7 +82,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
   }
 
   /** The journal without the hidden steps and everything that follows from them. */
-  List<JournalEntry> without(List<HiddenStep> hidden, List<JournalEntry> journal) {
+  Journal without(List<HiddenStep> hidden, Journal journal) {
     Derived derived = new Derived(withLaterSteps(hidden));
     List<JournalEntry> visible = new ArrayList<>();
     for (JournalEntry entry : journal) {
@@ -92,7 +93,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
         visible.add(entry);
       }
     }
-    return visible;
+    return Journal.of(visible);
   }
 
   /** Which later step was taken reveals the outcome of the hidden one. */

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.ActionEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -83,14 +82,11 @@ public record CaseVisibilityFilter(
   }
 
   private VisibleCase filter(
-      CaseReader reader,
-      Assessment assessment,
-      List<JournalEntry> journal,
-      List<HiddenStep> unseen) {
+      CaseReader reader, Assessment assessment, Journal journal, List<HiddenStep> unseen) {
     AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
     EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
     Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
-    List<JournalEntry> visible = redactor.redact(entries.visible(), restricted);
+    Journal visible = redactor.redact(entries.visible(), restricted);
     Set<Long> redacted = union(restricted, entries.redactedSequences());
     Assessment narrowed =
         new AssessmentFilter(caseFile, reader, visible, redactor.shared())
@@ -167,11 +163,9 @@ public record CaseVisibilityFilter(
    */
   public ActionPlan ownActions() {
     BlindSteps blind = new BlindSteps(reader(), now);
-    List<JournalEntry> journal = blind.without(blind.hidden(), caseFile.journal());
+    Journal journal = blind.without(blind.hidden(), caseFile.journal());
     ActionPlan plan =
-        now.plan().isEmpty()
-            ? now.plan()
-            : ActionPlan.of(Journal.of(journal).asOf(now.knownAt()).known());
+        now.plan().isEmpty() ? now.plan() : ActionPlan.of(journal.asOf(now.knownAt()).known());
     ActionOwners owners =
         ActionOwners.of(
             caseFile, Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments()));

@@ -50,10 +50,7 @@ public final class OutstandingDeclarations {
   private static boolean dealtWith(PersonId person, CaseFile caseFile) {
     return caseFile
         .journal()
-        .active()
-        .anyMatch(
-            k ->
-                k.event() instanceof ConflictEnded conflictEnded
-                    && conflictEnded.person().equals(person));
+        .active(ConflictEnded.class)
+        .anyMatch(ended -> ended.person().equals(person));
   }
 }

@@ -10,7 +10,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
@@ -22,10 +21,9 @@ import org.candour.engine.validation.KnownEntry;
  * Compiles a paper's content from the effective entries of a journal, either the whole journal or
  * the part that one user may see.
  */
-public record PaperCompiler(
-    Paper paper, ReviewStatus review, List<JournalEntry> journal, Instant at) {
-  static Stream<KnownEntry> entries(ReviewStatus review, List<JournalEntry> journal, Instant at) {
-    return Journal.of(journal)
+public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, Instant at) {
+  static Stream<KnownEntry> entries(ReviewStatus review, Journal journal, Instant at) {
+    return journal
         .asOf(at)
         .active()
         .filter(known -> PaperSource.reviewOf(known.event()).equals(Optional.of(review.review())));

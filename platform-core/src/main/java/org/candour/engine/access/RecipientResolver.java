@@ -169,8 +169,10 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
    */
   private Stream<PersonId> referrers() {
     Authority authority = authority();
-    return caseFile.journal().asOf(whole.knownAt()).known().stream()
-        .filter(known -> known.isActive() && known.event() instanceof ReviewOpened)
+    return caseFile
+        .journal()
+        .asOf(whole.knownAt())
+        .activeEntries(ReviewOpened.class)
         .filter(known -> ((ReviewOpened) known.event()).review().equals(review.review()))
         .flatMap(
             known -> {

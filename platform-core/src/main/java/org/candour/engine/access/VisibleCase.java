@@ -8,6 +8,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.family.Family;
+import org.candour.engine.validation.Journal;
 
 /**
  * A case as one person may currently see it.
@@ -35,7 +36,8 @@ public record VisibleCase(
     Set<String> limited,
     Family family) {
   public VisibleCase {
-    journal = List.copyOf(journal);
+    journal = Journal.of(journal);
+
     unseen = List.copyOf(unseen);
     withheld = List.copyOf(withheld);
     partly = Set.copyOf(partly);

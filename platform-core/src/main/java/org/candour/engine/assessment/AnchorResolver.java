@@ -19,7 +19,6 @@ import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Resolves the anchors of one review, the events that deadlines count from, to their actual or
@@ -59,8 +58,9 @@ record AnchorResolver(
    * Reads the whole journal, because a date set by a step still applies once that step is reopened.
    */
   private Optional<Anchored> answered(String question) {
-    return index.all().stream()
-        .filter(KnownEntry::isActive)
+    return index
+        .journal()
+        .active()
         .filter(
             known ->
                 known.sequence() == review.opening().sequence()

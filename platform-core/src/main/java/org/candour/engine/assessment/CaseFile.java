@@ -1,7 +1,6 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.FrameworkHistory;
@@ -52,8 +51,7 @@ public record CaseFile(
 
   /** Returns a copy with an entry appended. */
   public CaseFile plus(JournalEntry entry) {
-    List<JournalEntry> longer = new ArrayList<>(journal);
-    longer.add(entry);
+    Journal longer = journal.plus(List.of(entry));
     return new CaseFile(subject, longer, frameworks, calendar, appointments);
   }
 }

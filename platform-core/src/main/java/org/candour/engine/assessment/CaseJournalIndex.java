@@ -18,12 +18,13 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.validation.FactsAnswered;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.jspecify.annotations.Nullable;
 
 /** A case's journal indexed in one pass: its current facts and the entries of each review. */
 public final class CaseJournalIndex {
-  private final List<KnownEntry> all;
+  private final Journal journal;
   private final Map<String, Value> facts = new HashMap<>();
   private final Facts asFacts;
   private final Map<String, Long> factSequences = new HashMap<>();
@@ -35,8 +36,8 @@ public final class CaseJournalIndex {
   private @Nullable ActionPlan plan;
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
-    all = caseFile.journal().asOf(knownAt).known();
-    all.stream().filter(KnownEntry::isActive).forEach(known -> read(known, caseFile.frameworks()));
+    journal = caseFile.journal().asOf(knownAt);
+    journal.active().forEach(known -> read(known, caseFile.frameworks()));
     asFacts = new Facts(facts);
   }
 
@@ -111,13 +112,18 @@ public final class CaseJournalIndex {
   }
 
   public List<KnownEntry> all() {
-    return all;
+    return journal.known();
+  }
+
+  /** Returns the journal up to the knowledge cut-off. */
+  public Journal journal() {
+    return journal;
   }
 
   /** Returns the case's contacts, which all its reviews share. */
   Contacts contacts() {
     if (contacts == null) {
-      contacts = Contacts.of(all);
+      contacts = Contacts.of(journal);
     }
     return contacts;
   }
@@ -125,7 +131,7 @@ public final class CaseJournalIndex {
   /** Returns the recommendations and actions of all the case's reviews. */
   public ActionPlan plan() {
     if (plan == null) {
-      plan = ActionPlan.of(all);
+      plan = ActionPlan.of(journal.known());
     }
     return plan;
   }

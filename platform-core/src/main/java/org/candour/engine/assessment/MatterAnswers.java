@@ -27,8 +27,10 @@ import org.candour.engine.validation.KnownEntry;
 public record MatterAnswers(List<KnownEntry> entries) {
   public MatterAnswers(List<JournalEntry> journal, Instant knownAt) {
     this(
-        Journal.of(journal).asOf(knownAt).known().stream()
-            .filter(known -> known.isActive() && isForm(known.event()))
+        Journal.of(journal)
+            .asOf(knownAt)
+            .active()
+            .filter(known -> isForm(known.event()))
             .sorted(Comparator.comparing(known -> known.happened().day()))
             .toList());
   }

@@ -15,8 +15,9 @@ public record OpenedByMistake(long sequence, EventTime when, Optional<String> in
 
   /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
   public static Optional<OpenedByMistake> in(CaseJournalIndex index) {
-    return index.all().stream()
-        .filter(known -> known.isActive() && known.event() instanceof CaseSetAside)
+    return index
+        .journal()
+        .activeEntries(CaseSetAside.class)
         .reduce((first, second) -> second)
         .map(
             known ->

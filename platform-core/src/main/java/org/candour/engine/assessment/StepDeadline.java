@@ -171,11 +171,6 @@ public record StepDeadline(
     return state == State.OPEN || state == State.OVERDUE || state == State.NOT_YET_RUNNING;
   }
 
-  /** Returns a copy with the time at which it was met. */
-  StepDeadline met(Optional<EventTime> when) {
-    return new StepDeadline(requirement, party, basis, dueBefore, message, state, when);
-  }
-
   /**
    * Returns a copy for a step that a decision has overtaken. A deadline that had passed by then
    * still counts as missed.

@@ -72,11 +72,11 @@ final class StepItemsReader {
                       .flatMap(promise -> promise.closed().stream())
                       .map(KnownEntry::sequence));
       case URGENT_CONCERN ->
-          UrgentConcern.in(index.all()).stream().anyMatch(UrgentConcern::isOpen)
+          UrgentConcern.in(index.journal()).stream().anyMatch(UrgentConcern::isOpen)
               ? guarded.get()
               : finished(
                   step,
-                  UrgentConcern.in(index.all()).stream()
+                  UrgentConcern.in(index.journal()).stream()
                       .flatMap(concern -> concern.closedAt().stream()));
       case ACTION -> acceptances(step, guarded.get());
       case COMPLETED_ACTION ->
@@ -162,12 +162,12 @@ final class StepItemsReader {
   }
 
   private StepStatus familyContact(Step step, StepStatus guarded) {
-    return index.all().stream()
-        .filter(
-            known ->
-                guarded.state() == State.OPEN
-                    && known.event() instanceof ContactEvent.FamilyContactNamed
-                    && known.isActive())
+    if (guarded.state() != State.OPEN) {
+      return guarded;
+    }
+    return index
+        .journal()
+        .activeEntries(ContactEvent.FamilyContactNamed.class)
         .findFirst()
         .map(named -> met(step, named))
         .orElse(guarded);
@@ -177,7 +177,7 @@ final class StepItemsReader {
   private StepStatus finished(Step step, Stream<Long> sequences) {
     return sequences
         .max(Comparator.naturalOrder())
-        .flatMap(last -> index.all().stream().filter(known -> known.sequence() == last).findFirst())
+        .flatMap(index.journal()::find)
         .map(known -> met(step, known))
         .orElseGet(() -> notAsked(step));
   }
@@ -206,9 +206,7 @@ final class StepItemsReader {
     Step step = status.step();
     if (status.state() == State.OPEN && step.items().isFor(ForEach.PROMISE)) {
       Owner owner =
-          Contacts.lead(index.all().stream().map(KnownEntry::entry).toList())
-              .<Owner>map(Owner.FamilyContact::of)
-              .orElse(step.owner());
+          Contacts.lead(index.journal()).<Owner>map(Owner.FamilyContact::of).orElse(step.owner());
       return contacts().promises().stream()
           .filter(Promise::isOpen)
           .map(
@@ -218,7 +216,7 @@ final class StepItemsReader {
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.URGENT_CONCERN)) {
-      return UrgentConcern.in(index.all()).stream()
+      return UrgentConcern.in(index.journal()).stream()
           .filter(UrgentConcern::isOpen)
           .map(
               concern ->

@@ -47,12 +47,12 @@ public final class Audit {
     }
   }
 
-  private Audit(AuditRules rules, AuditRules atOpening, List<KnownEntry> entries) {
+  private Audit(AuditRules rules, AuditRules atOpening, Journal journal) {
     this.rules = rules;
     this.questions = atOpening.questions().stream().map(AuditRules.Standard::question).toList();
     this.grades = atOpening.grades();
-    this.concerns = UrgentConcern.in(entries);
-    entries.stream().filter(KnownEntry::isActive).forEach(this::apply);
+    this.concerns = UrgentConcern.in(journal);
+    journal.active().forEach(this::apply);
   }
 
   /**
@@ -73,7 +73,7 @@ public final class Audit {
                         .flatMap(framework -> framework.pathway(type.id()))
                         .flatMap(ReviewType::audit)
                         .orElse(rules),
-                    Journal.of(journal).known()));
+                    Journal.of(journal)));
   }
 
   /** Whether a person leads audits of this type: the business unit and those who may open one. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -23,9 +24,9 @@ public record UrgentConcern(
     Map<String, Value> answers,
     Optional<Long> closedAt) {
   /** Returns the concerns in these entries, oldest first. */
-  public static List<UrgentConcern> in(List<KnownEntry> entries) {
+  public static List<UrgentConcern> in(Journal journal) {
     Map<Long, UrgentConcern> concerns = new LinkedHashMap<>();
-    for (KnownEntry known : entries) {
+    for (KnownEntry known : journal.known()) {
       if (known.isActive() && known.event() instanceof AuditEvent.AuditConcernRaised event) {
         concerns.put(
             known.sequence(),

@@ -12,7 +12,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
-import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.SupersededEntryCheck;
 
 /**
@@ -75,9 +75,9 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
 
   /** Finds decisions recorded by a member that the chair or business unit has yet to confirm. */
   private Stream<Reason> awaitingConfirmation(ReviewStatus review) {
-    List<KnownEntry> known = caseFile.journal().asOf(now.knownAt()).known();
-    SupersededEntryCheck since = new SupersededEntryCheck(known);
-    return known.stream()
+    Journal journal = caseFile.journal().asOf(now.knownAt());
+    SupersededEntryCheck since = new SupersededEntryCheck(journal);
+    return journal.known().stream()
         .filter(
             entry ->
                 entry.awaitsConfirmation()

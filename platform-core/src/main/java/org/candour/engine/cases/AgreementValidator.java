@@ -148,13 +148,12 @@ record AgreementValidator(
     return (int)
         caseFile
             .journal()
-            .active()
+            .active(Extended.class)
             .filter(
-                known ->
-                    known.event() instanceof Extended otherExtended
-                        && otherExtended.review().equals(extended.review())
-                        && otherExtended.step().equals(extended.step())
-                        && otherExtended.rule().equals(extended.rule()))
+                earlier ->
+                    earlier.review().equals(extended.review())
+                        && earlier.step().equals(extended.step())
+                        && earlier.rule().equals(extended.rule()))
             .count();
   }
 }

@@ -66,6 +66,6 @@ record AttentionItemSelector(CaseJournalIndex index) {
   }
 
   private Optional<KnownEntry> entry(long sequence) {
-    return index.all().stream().filter(known -> known.sequence() == sequence).findFirst();
+    return index.journal().find(sequence);
   }
 }

@@ -196,7 +196,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             Set.of());
     return status
         .owedBy(responsible(framework, index, status))
-        .lackingReportAt(MissingReport.steps(status, index.all()));
+        .lackingReportAt(MissingReport.steps(status, index.journal()));
   }
 
   private OwnerVacancyCheck responsible(

@@ -177,29 +177,27 @@ record CommissionValidator(
   /** The latest choice binds the appointment. */
   private void requireChosen(Candidate candidate) {
     for (StepStatus choosing : roles.review().steps()) {
-      choosing
-          .step()
-          .choiceOfCandidate()
-          .filter(
-              question ->
-                  roles.caseFile().journal().known().stream()
-                      .filter(entry -> choosing.sequence().equals(Optional.of(entry.sequence())))
-                      .flatMap(
-                          entry ->
-                              Stream.ofNullable(entry.event().answers().get(question.field().id())))
-                      .anyMatch(chosen -> !candidate.isNamedBy(chosen)))
-          .ifPresent(
-              question ->
-                  result.addViolation(
-                      Reason.of(
-                              question.rule().orElse(choosing.step().rule()),
-                              "This is not the candidate chosen by "
-                                  + choosing.step().owner().displayText()
-                                  + ".")
-                          .withRemedy(
-                              "Appoint that candidate, or record a new choice under “"
-                                  + choosing.step().taskName()
-                                  + "”.")));
+      Optional<PathwayQuestion> question = choosing.step().choiceOfCandidate();
+      if (question.isEmpty()) {
+        continue;
+      }
+      Optional<Value> chosen =
+          choosing
+              .sequence()
+              .flatMap(roles.caseFile().journal()::find)
+              .map(entry -> entry.event().answers().get(question.get().field().id()));
+      if (chosen.isPresent() && !candidate.isNamedBy(chosen.get())) {
+        result.addViolation(
+            Reason.of(
+                    question.get().rule().orElse(choosing.step().rule()),
+                    "This is not the candidate chosen by "
+                        + choosing.step().owner().displayText()
+                        + ".")
+                .withRemedy(
+                    "Appoint that candidate, or record a new choice under “"
+                        + choosing.step().taskName()
+                        + "”."));
+      }
     }
   }
 

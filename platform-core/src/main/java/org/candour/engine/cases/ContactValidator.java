@@ -59,7 +59,7 @@ record ContactValidator(
               .map(step -> refusal.withRule(step.rule()))
               .orElse(refusal));
     } else {
-      Contacts contacts = Contacts.of(caseFile.journal().known());
+      Contacts contacts = Contacts.of(caseFile.journal());
       new ContactValidator(context, caseFile, contacts, result).validate(event);
     }
   }

@@ -47,9 +47,7 @@ final class CorrectionValidator {
   static void validate(
       Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<KnownEntry> known =
-        caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
-            .filter(k -> k.sequence() == corrected.place())
-            .findFirst();
+        caseFile.journal().asOf(context.assessment().knownAt()).find(corrected.place());
     if (known.isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "That entry is not in this case’s history.")

@@ -1,7 +1,6 @@
 package org.candour.engine.cases;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -11,15 +10,16 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds meeting records that are in doubt: awaiting confirmation, or disputed by a recorded
  * attendee. The findings name no one.
  */
-record DisputedMeetingRecords(List<KnownEntry> all) {
+record DisputedMeetingRecords(Journal journal) {
   Stream<Attention> all(Predicate<KnownEntry> doneSince) {
-    return all.stream()
+    return journal.known().stream()
         .filter(known -> known.event().basedOnSitting().isPresent() && !known.withdrawn())
         .flatMap(
             known ->
@@ -43,8 +43,8 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
   /** Builds the reasons from each attendee's latest response. */
   private Stream<Reason> objections(KnownEntry known) {
     Map<PersonId, Answer> last = new HashMap<>();
-    all.stream()
-        .filter(KnownEntry::isActive)
+    journal
+        .active()
         .forEach(
             k -> {
               if (k.event() instanceof RecordAnswered recordAnswered

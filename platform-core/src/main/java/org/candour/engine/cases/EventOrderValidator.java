@@ -82,10 +82,12 @@ record EventOrderValidator(ReviewStatus review) {
     Optional<EventTime> when =
         Optional.ofNullable(corrected.answers().get(Corrected.HAPPENED)).flatMap(v -> v.moment());
     Optional<JournalEvent> event =
-        caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
-            .filter(k -> k.sequence() == corrected.place() && k.isActive())
-            .map(KnownEntry::event)
-            .findFirst();
+        caseFile
+            .journal()
+            .asOf(context.assessment().knownAt())
+            .find(corrected.place())
+            .filter(KnownEntry::isActive)
+            .map(KnownEntry::event);
     if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || event.isEmpty()) {
       return;
     }

@@ -96,8 +96,11 @@ public final class FactDateOrderValidator {
   private static boolean correctsCurrentValue(
       Corrected corrected, CaseContext context, CaseFile caseFile) {
     return context.framework().facts().containsKey(corrected.field())
-        && caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
-            .filter(known -> known.isActive() && !(known.event() instanceof Corrected))
+        && caseFile
+            .journal()
+            .asOf(context.assessment().knownAt())
+            .active()
+            .filter(known -> !(known.event() instanceof Corrected))
             .filter(known -> known.event().answers().containsKey(corrected.field()))
             .reduce((earlier, later) -> later)
             .filter(last -> last.sequence() == corrected.place())

@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
@@ -13,6 +12,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.decisions.BodyDecisionValidator;
 import org.candour.engine.decisions.CorrectedSitting;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
@@ -24,9 +24,8 @@ import org.candour.engine.validation.ValidationResult;
 record MeetingRecordResponseValidator(
     RecordAnswered it, CaseContext context, CaseFile caseFile, ValidationResult result) {
   void validate() {
-    List<KnownEntry> known = caseFile.journal().asOf(context.assessment().knownAt()).known();
-    Optional<KnownEntry> entry =
-        known.stream().filter(k -> k.sequence() == it.place() && !k.withdrawn()).findFirst();
+    Journal journal = caseFile.journal().asOf(context.assessment().knownAt());
+    Optional<KnownEntry> entry = journal.find(it.place()).filter(found -> !found.withdrawn());
     Optional<Sitting> sitting = entry.flatMap(k -> k.event().basedOnSitting());
     if (context.reported()) {
       result.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
@@ -36,9 +35,9 @@ record MeetingRecordResponseValidator(
           Reason.integrity("place", "That entry is not a meeting record in this case.")
               .withRemedy("Select an entry that was recorded at a meeting."));
     } else if (it.answer() == Answer.CONFIRMED) {
-      validateConfirmation(entry.get(), sitting.get(), known);
+      validateConfirmation(entry.get(), sitting.get(), journal);
     } else {
-      validateAttendeeResponse(sitting.get(), known);
+      validateAttendeeResponse(sitting.get(), journal);
     }
   }
 
@@ -46,20 +45,21 @@ record MeetingRecordResponseValidator(
     return context.proposal().by().person();
   }
 
-  private void validateAttendeeResponse(Sitting sitting, List<KnownEntry> known) {
+  private void validateAttendeeResponse(Sitting sitting, Journal journal) {
     if (sitting.present().stream().noneMatch(attendee -> attendee.person().equals(person()))) {
       result.addViolation(
           Reason.authority("You are not recorded as attending that meeting.")
               .withRemedy("If you attended, ask the business unit to correct the attendance."));
     }
-    if (previousResponse(known).filter(before -> before == it.answer()).isPresent()) {
+    if (previousResponse(journal).filter(before -> before == it.answer()).isPresent()) {
       result.addViolation(Reason.integrity("answer", "You have already given this response."));
     }
   }
 
-  private Optional<Answer> previousResponse(List<KnownEntry> known) {
-    return known.stream()
-        .filter(k -> k.isActive() && k.entry().metadata().by().person().equals(person()))
+  private Optional<Answer> previousResponse(Journal journal) {
+    return journal
+        .active()
+        .filter(k -> k.entry().metadata().by().person().equals(person()))
         .filter(
             k ->
                 k.event() instanceof RecordAnswered recordAnswered
@@ -68,7 +68,7 @@ record MeetingRecordResponseValidator(
         .reduce((a, b) -> b);
   }
 
-  private void validateConfirmation(KnownEntry entry, Sitting sitting, List<KnownEntry> known) {
+  private void validateConfirmation(KnownEntry entry, Sitting sitting, Journal journal) {
     boolean own = entry.entry().metadata().by().person().equals(person());
     if (own || !(context.isBusinessUnit() || sitting.chair().equals(Optional.of(person())))) {
       result.addViolation(
@@ -87,13 +87,13 @@ record MeetingRecordResponseValidator(
                       : "This cannot be confirmed because the procedure was not followed.")
               .withRemedy("Check the case for its current status."));
     } else {
-      if (ScrutinyValidator.countUnanswered(known) > 0) {
+      if (ScrutinyValidator.countUnanswered(journal) > 0) {
         result.note(
             Optional.empty(),
             "A scrutineer’s challenge was still unanswered when this was confirmed.");
       }
       stillOpen(entry);
-      stillValid(entry, CorrectedSitting.of(entry, sitting, known));
+      stillValid(entry, CorrectedSitting.of(entry, sitting, journal));
     }
   }
 

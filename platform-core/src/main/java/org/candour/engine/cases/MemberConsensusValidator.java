@@ -169,8 +169,11 @@ record MemberConsensusValidator(
   static Map<PersonId, Agreed> latestAgreements(
       Agreed asked, long since, CaseContext context, CaseFile caseFile) {
     Map<PersonId, Agreed> last = new HashMap<>();
-    caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
-        .filter(known -> known.isActive() && known.sequence() > since)
+    caseFile
+        .journal()
+        .asOf(context.assessment().knownAt())
+        .active()
+        .filter(known -> known.sequence() > since)
         .forEach(
             known -> {
               if (known.event() instanceof Agreed agreed && isAbout(agreed, asked)) {

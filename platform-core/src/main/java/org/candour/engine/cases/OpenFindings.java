@@ -38,13 +38,13 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
 
   List<Attention> all() {
     List<Attention> found = new ArrayList<>();
-    SupersededEntryCheck since = new SupersededEntryCheck(index.all());
+    SupersededEntryCheck since = new SupersededEntryCheck(index.journal());
     for (KnownEntry known : index.all()) {
       if (!known.hasEffect() && !known.withdrawn() && !since.isSuperseded(known)) {
         breaches(known).forEach(r -> found.add(new Attention(known.sequence(), r)));
       }
     }
-    new DisputedMeetingRecords(index.all()).all(since::isSuperseded).forEach(found::add);
+    new DisputedMeetingRecords(index.journal()).all(since::isSuperseded).forEach(found::add);
     reviews.forEach(review -> recheckDecisions(review, found));
     reviews.forEach(
         review -> found.addAll(new ReviewDocuments(review, index.all()).laterVersions()));
@@ -99,10 +99,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
                 found.add(
                     new Attention(
                         sequence, notValidNow(StepReader.prerequisiteMissing(step, first)))));
-    index.all().stream()
-        .filter(k -> k.sequence() == sequence)
-        .findFirst()
-        .ifPresent(k -> recheckMeeting(framework, status, k, found));
+    index.journal().find(sequence).ifPresent(k -> recheckMeeting(framework, status, k, found));
   }
 
   /** A validated decision survives a lawful erasure: an erased value never counts against it. */
@@ -128,7 +125,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
               body.get(),
               status.escalationPosition(),
               result)
-          .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), index.all())));
+          .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), index.journal())));
       result.refusals(OverrideContext.anonymous(Optional.empty())).stream()
           .map(OpenFindings::notValidNow)
           .forEach(r -> found.add(new Attention(decision.sequence(), r)));

@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
@@ -12,6 +11,7 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
@@ -56,14 +56,13 @@ public final class ScrutinyValidator {
                       + " scrutineer’s challenge.")
               .withRemedy("Ask the business unit to record the response."));
     }
-    List<KnownEntry> known = caseFile.journal().asOf(context.assessment().knownAt()).known();
-    Optional<KnownEntry> challenge =
-        known.stream().filter(k -> k.sequence() == challengeAnswered.place()).findFirst();
+    Journal journal = caseFile.journal().asOf(context.assessment().knownAt());
+    Optional<KnownEntry> challenge = journal.find(challengeAnswered.place());
     if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "That challenge is not part of this case.")
               .withRemedy("Select one of this case’s challenges."));
-    } else if (isAnswered(challengeAnswered.place(), known)) {
+    } else if (isAnswered(challengeAnswered.place(), journal)) {
       result.addViolation(
           Reason.integrity("place", "That challenge already has a response.")
               .withRemedy("If the response is wrong, correct that entry."));
@@ -82,7 +81,7 @@ public final class ScrutinyValidator {
 
   /** Open challenges must be answered before a decision is taken. */
   static void beforeDeciding(CaseContext context, CaseFile caseFile, ValidationResult result) {
-    int open = countUnanswered(caseFile.journal().asOf(context.assessment().knownAt()).known());
+    int open = countUnanswered(caseFile.journal().asOf(context.assessment().knownAt()));
     if (open > 0 && context.reported()) {
       result.note(
           Optional.empty(),
@@ -101,14 +100,14 @@ public final class ScrutinyValidator {
   /** A challenge must be answered before its text is erased. */
   static void validateErasure(
       ValuesErased valuesErased, CaseFile caseFile, ValidationResult result) {
-    List<KnownEntry> known = caseFile.journal().known();
+    Journal journal = caseFile.journal();
     boolean open =
-        known.stream()
+        journal.known().stream()
             .filter(
                 k ->
                     valuesErased.erased().stream()
                         .anyMatch(erasure -> erasure.place() == k.sequence()))
-            .anyMatch(k -> isChallenge(k) && !isAnswered(k.sequence(), known));
+            .anyMatch(k -> isChallenge(k) && !isAnswered(k.sequence(), journal));
     if (open) {
       result.addViolation(
           Reason.integrity("values", "This challenge from the scrutineer needs a response.")
@@ -117,15 +116,16 @@ public final class ScrutinyValidator {
   }
 
   /** Counts a case's unanswered challenges. */
-  public static int countUnanswered(List<KnownEntry> known) {
+  public static int countUnanswered(Journal journal) {
     return (int)
-        known.stream().filter(k -> isChallenge(k) && !isAnswered(k.sequence(), known)).count();
+        journal.known().stream()
+            .filter(k -> isChallenge(k) && !isAnswered(k.sequence(), journal))
+            .count();
   }
 
   /** Counts a case's current scrutineer's notes. */
-  public static int countNotes(List<KnownEntry> known) {
-    return (int)
-        known.stream().filter(k -> k.isActive() && k.event() instanceof ScrutinyNoted).count();
+  public static int countNotes(Journal journal) {
+    return (int) journal.activeEntries(ScrutinyNoted.class).count();
   }
 
   private static boolean isChallenge(KnownEntry known) {
@@ -134,13 +134,8 @@ public final class ScrutinyValidator {
         && note.note() == Note.CHALLENGE;
   }
 
-  private static boolean isAnswered(long sequence, List<KnownEntry> known) {
-    return known.stream()
-        .anyMatch(
-            k ->
-                k.isActive()
-                    && k.event() instanceof ChallengeAnswered answer
-                    && answer.place() == sequence);
+  private static boolean isAnswered(long sequence, Journal journal) {
+    return journal.active(ChallengeAnswered.class).anyMatch(answer -> answer.place() == sequence);
   }
 
   private static void requireText(

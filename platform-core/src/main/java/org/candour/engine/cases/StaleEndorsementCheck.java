@@ -31,8 +31,7 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
     }
     long answered = status.sequence().get();
     Optional<StepStatus> decision = review.step(step.of());
-    List<KnownEntry> since =
-        index.all().stream().filter(k -> k.isActive() && k.sequence() > answered).toList();
+    List<KnownEntry> since = index.journal().active().filter(k -> k.sequence() > answered).toList();
     boolean changed =
         !since.isEmpty()
             && (reasonsChanged(since, decision.flatMap(StepStatus::sequence).orElse(0L))
@@ -71,13 +70,7 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
     }
     Facts then =
         new CaseJournalIndex(
-                index.all().stream()
-                    .filter(k -> k.sequence() == answered)
-                    .findFirst()
-                    .orElseThrow()
-                    .entry()
-                    .metadata()
-                    .recorded(),
+                index.journal().find(answered).orElseThrow().entry().metadata().recorded(),
                 caseFile)
             .facts();
     return read.stream().anyMatch(id -> differ(then.of(id).open(), index.facts().of(id).open()));

@@ -20,6 +20,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.family.Family;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -40,11 +41,11 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
   }
 
   /** Builds the lists from a case's entries, which must be in order. */
-  public static Contacts of(List<KnownEntry> journal) {
+  public static Contacts of(Journal journal) {
     Map<String, Long> listedAt = new LinkedHashMap<>();
     Map<String, Map<String, Value>> details = new HashMap<>();
     Map<String, Promise> promises = new LinkedHashMap<>();
-    for (KnownEntry known : journal) {
+    for (KnownEntry known : journal.known()) {
       JournalEvent event = known.event();
       if (!known.isActive()) {
         continue;
@@ -81,13 +82,18 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     Optional.of(known)));
       }
     }
-    Family family = Family.of(journal.stream().map(KnownEntry::entry).toList(), Instant.MAX);
+    Family family = Family.of(journal, Instant.MAX);
     List<Contact> people = new ArrayList<>();
     listedAt.forEach(
         (id, sequence) ->
             contact(id, sequence, details.getOrDefault(id, Map.of()), family)
                 .ifPresent(people::add));
     return new Contacts(people, List.copyOf(promises.values()));
+  }
+
+  /** Reads the journal that these entries make up. */
+  public static Contacts of(List<KnownEntry> entries) {
+    return of(Journal.of(entries.stream().map(KnownEntry::entry).toList()));
   }
 
   private static Optional<Contact> contact(

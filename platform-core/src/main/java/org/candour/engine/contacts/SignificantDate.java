@@ -56,7 +56,7 @@ public record SignificantDate(LocalDate day, String description) {
   private static List<SignificantDate> originals(
       Family family, Facts facts, List<JournalEntry> journal) {
     List<SignificantDate> dates = new ArrayList<>();
-    Contacts contacts = Contacts.of(Journal.of(journal).known());
+    Contacts contacts = Contacts.of(Journal.of(journal));
     for (FamilyMember member : family.members()) {
       String name =
           member.isSubject()

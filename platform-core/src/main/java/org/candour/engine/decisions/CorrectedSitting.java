@@ -1,8 +1,8 @@
 package org.candour.engine.decisions;
 
-import java.util.List;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.Sitting;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Applies later attendance corrections to the meeting that an entry relies on. */
@@ -10,12 +10,11 @@ public final class CorrectedSitting {
   private CorrectedSitting() {}
 
   /** Returns the corrected sitting, with the votes as originally cast. */
-  public static Sitting of(KnownEntry entry, Sitting original, List<KnownEntry> known) {
-    return known.stream()
-        .filter(k -> k.sequence() > entry.sequence() && k.isActive())
-        .map(KnownEntry::event)
-        .filter(AttendanceCorrected.class::isInstance)
-        .map(AttendanceCorrected.class::cast)
+  public static Sitting of(KnownEntry entry, Sitting original, Journal journal) {
+    return journal
+        .activeEntries(AttendanceCorrected.class)
+        .filter(later -> later.sequence() > entry.sequence())
+        .map(later -> (AttendanceCorrected) later.event())
         .filter(a -> original.isOf(a.body(), a.meeting(), a.item()))
         .map(AttendanceCorrected::sitting)
         .reduce((a, b) -> b)

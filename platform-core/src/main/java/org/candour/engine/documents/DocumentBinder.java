@@ -9,7 +9,6 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.FileEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -18,12 +17,13 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Journal;
 
 /**
  * Completes an event before it is validated. A file gets its version number, and a step names the
  * version and hash of each of its documents, so that every channel records them alike.
  */
-public record DocumentBinder(Assessment assessment, List<JournalEntry> journal) {
+public record DocumentBinder(Assessment assessment, Journal journal) {
 
   public JournalEvent bind(JournalEvent event) {
     if (event instanceof FileEvent.FileAttached file) {

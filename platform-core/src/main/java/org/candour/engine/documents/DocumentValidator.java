@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FileEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.ReviewDocument;
@@ -20,8 +19,7 @@ import org.candour.engine.validation.ValidationResult;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the documents of an event that {@link DocumentBinder} has completed. */
-public record DocumentValidator(
-    Assessment assessment, List<JournalEntry> journal, ValidationResult result) {
+public record DocumentValidator(Assessment assessment, Journal journal, ValidationResult result) {
 
   public void validate(JournalEvent event) {
     if (event instanceof FileEvent.FileAttached file) {
@@ -85,9 +83,7 @@ public record DocumentValidator(
   }
 
   private void requireCommentsAnswered(StepEvent event, Step step, PathwayQuestion question) {
-    long open =
-        new Comments(event.review(), question.field().id(), Journal.of(journal).known())
-            .unanswered();
+    long open = new Comments(event.review(), question.field().id(), journal.known()).unanswered();
     if (open > 0) {
       String message =
           Plural.count(open, "comment")

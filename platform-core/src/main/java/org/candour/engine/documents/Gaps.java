@@ -92,10 +92,10 @@ public final class Gaps {
   }
 
   /** Returns the open gaps, oldest first. */
-  public static List<Gap> in(Assessment assessment, List<JournalEntry> journal) {
-    List<KnownEntry> entries = Journal.of(journal).asOf(assessment.knownAt()).known();
-    return entries.stream()
-        .filter(KnownEntry::isActive)
+  public static List<Gap> in(Assessment assessment, List<JournalEntry> history) {
+    Journal journal = Journal.of(history).asOf(assessment.knownAt());
+    return journal
+        .active()
         .flatMap(
             known ->
                 known.entry().verdict().marks().stream()
@@ -105,12 +105,12 @@ public final class Gaps {
                             PlanRequirements.filledGaps(known.event(), assessment)
                                 .noneMatch(flag.says()::equals))
                     .filter(
-                        flag -> supplied(known, assessment, entries).noneMatch(flag.says()::equals))
-                    .filter(flag -> !isNamedSince(flag, known, entries))
+                        flag -> supplied(known, assessment, journal).noneMatch(flag.says()::equals))
+                    .filter(flag -> !isNamedSince(flag, known, journal))
                     .filter(
-                        flag -> !flag.says().equals(WITHOUT_RELEASE) || !isReleased(known, entries))
+                        flag -> !flag.says().equals(WITHOUT_RELEASE) || !isReleased(known, journal))
                     .map(flag -> gap(known, flag.says(), assessment))
-                    .filter(gap -> !isCompletedSince(gap, known, assessment, entries)))
+                    .filter(gap -> !isCompletedSince(gap, known, assessment, journal)))
         .toList();
   }
 
@@ -142,13 +142,13 @@ public final class Gaps {
 
   /** Whether a correction, the contact log or the author's replies have filled the gap. */
   private static boolean isCompletedSince(
-      Gap gap, KnownEntry known, Assessment assessment, List<KnownEntry> entries) {
+      Gap gap, KnownEntry known, Assessment assessment, Journal journal) {
     if (gap.description().equals(WITHOUT_CONTENT)) {
       return known.event() instanceof ProgressEvent.StepDone sent
-          && ReturnContent.isPresent(sent, entries);
+          && ReturnContent.isPresent(sent, journal.known());
     }
     if (gap.description().equals(WITHOUT_CHAIR)) {
-      return entries.stream()
+      return journal.known().stream()
           .anyMatch(
               other ->
                   other.event() instanceof DecisionEvent.AttendanceCorrected corrected
@@ -158,7 +158,7 @@ public final class Gaps {
     if (gap.description().equals(WITHOUT_DECLARATIONS)) {
       return known.event().basedOnSitting().stream()
           .flatMap(sitting -> new SittingReadiness(sitting).members().stream())
-          .allMatch(member -> hasDeclared(member.person(), entries));
+          .allMatch(member -> hasDeclared(member.person(), journal));
     }
     if (gap.answer().isPresent()) {
       return known.event().answers().containsKey(gap.answer().get().id());
@@ -170,26 +170,23 @@ public final class Gaps {
     }
     if (gap.description().startsWith(WITHOUT_CONTACTS)) {
       return step.get().isDone()
-          && entries.stream()
+          && journal
+              .active(ContactEvent.ContactMade.class)
               .anyMatch(
-                  other ->
-                      other.isActive()
-                          && other.event() instanceof ContactEvent.ContactMade made
-                          && gap.step()
-                              .get()
-                              .equals(new ReviewStepKey(made.review(), made.step())));
+                  made -> gap.step().get().equals(new ReviewStepKey(made.review(), made.step())));
     }
     return gap.description().endsWith(UNANSWERED)
         && step.get().step().questions().stream()
             .filter(PathwayQuestion::isDocument)
             .allMatch(
                 document ->
-                    new Comments(review.get().review(), document.field().id(), entries).unanswered()
+                    new Comments(review.get().review(), document.field().id(), journal.known())
+                            .unanswered()
                         == 0);
   }
 
-  private static boolean isReleased(KnownEntry known, List<KnownEntry> entries) {
-    return entries.stream()
+  private static boolean isReleased(KnownEntry known, Journal journal) {
+    return journal.known().stream()
         .anyMatch(
             other ->
                 other.event() instanceof PublicationEvent.ReleasePublished published
@@ -199,27 +196,21 @@ public final class Gaps {
   }
 
   /** Returns the descriptions of the gaps that the entry can no longer have. */
-  private static Stream<String> supplied(
-      KnownEntry known, Assessment assessment, List<KnownEntry> entries) {
-    return ReviewStepKey.from(known.event()).stream()
-        .flatMap(
-            key ->
-                assessment.review(key.review()).stream()
-                    .flatMap(
-                        review ->
-                            Stream.concat(
-                                review.steps().stream()
-                                    .filter(StepStatus::isDone)
-                                    .map(done -> before(done.step())),
-                                review.type().step(key.step()).stream()
-                                    .flatMap(step -> step.questions().stream())
-                                    .filter(
-                                        question ->
-                                            isSupplied(
-                                                question,
-                                                known,
-                                                new ReviewDocuments(review, entries)))
-                                    .map(Gaps::without))));
+  private static Stream<String> supplied(KnownEntry known, Assessment assessment, Journal journal) {
+    Optional<ReviewStepKey> key = ReviewStepKey.from(known.event());
+    Optional<ReviewStatus> review = key.map(ReviewStepKey::review).flatMap(assessment::review);
+    if (review.isEmpty()) {
+      return Stream.empty();
+    }
+    ReviewDocuments documents = ReviewDocuments.of(review.get(), journal);
+    Stream<String> stepsDone =
+        review.get().steps().stream().filter(StepStatus::isDone).map(done -> before(done.step()));
+    Stream<String> questionsAnswered =
+        review.get().type().step(key.get().step()).stream()
+            .flatMap(step -> step.questions().stream())
+            .filter(question -> isSupplied(question, known, documents))
+            .map(Gaps::without);
+    return Stream.concat(stepsDone, questionsAnswered);
   }
 
   private static boolean isSupplied(
@@ -234,15 +225,15 @@ public final class Gaps {
         || (question.isDocument() && documents.approved(question.field().id()).isPresent());
   }
 
-  private static boolean isNamedSince(EntryFlag flag, KnownEntry known, List<KnownEntry> entries) {
+  private static boolean isNamedSince(EntryFlag flag, KnownEntry known, Journal journal) {
     return flag.says().equals(Commission.UNNAMED)
         && ReviewStepKey.from(known.event())
-            .filter(key -> !Commission.of(entries, key.review()).engagements().isEmpty())
+            .filter(key -> !Commission.of(journal.known(), key.review()).engagements().isEmpty())
             .isPresent();
   }
 
-  private static boolean hasDeclared(PersonId person, List<KnownEntry> entries) {
-    return entries.stream()
+  private static boolean hasDeclared(PersonId person, Journal journal) {
+    return journal.known().stream()
         .anyMatch(
             entry ->
                 entry.event() instanceof AccessEvent.DeclarationsMade made

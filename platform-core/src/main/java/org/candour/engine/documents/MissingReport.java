@@ -1,7 +1,6 @@
 package org.candour.engine.documents;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -10,6 +9,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Finds the steps that a lenient API client recorded for a report that still does not exist. */
@@ -17,9 +17,9 @@ public final class MissingReport {
   private MissingReport() {}
 
   /** Returns the ids of the steps that signed off or published such a report. */
-  public static Set<String> steps(ReviewStatus review, List<KnownEntry> entries) {
+  public static Set<String> steps(ReviewStatus review, Journal journal) {
     Set<String> gaps = new HashSet<>();
-    for (KnownEntry entry : entries) {
+    for (KnownEntry entry : journal.known()) {
       for (EntryFlag flag : entry.entry().verdict().marks()) {
         if (flag.kind() == EntryFlag.Kind.GAP && entry.isActive()) {
           gaps.add(flag.says());
@@ -30,7 +30,7 @@ public final class MissingReport {
       return Set.of();
     }
     Set<String> steps = new HashSet<>();
-    ReviewDocuments documents = new ReviewDocuments(review, entries);
+    ReviewDocuments documents = ReviewDocuments.of(review, journal);
     for (StepStatus publishing : review.steps()) {
       PublicationRules.of(publishing.step())
           .flatMap(PublicationRules::document)

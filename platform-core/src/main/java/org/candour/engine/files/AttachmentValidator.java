@@ -39,7 +39,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
       FileAttached fileAttached,
       Assessment assessment,
       Framework framework,
-      List<JournalEntry> journal,
+      Journal journal,
       Supplier<Optional<Reason>> outsiderRefusal) {
     if (fileAttached.review().isPresent() || fileAttached.step().isPresent()) {
       onStep(fileAttached, assessment, framework, outsiderRefusal);
@@ -54,13 +54,13 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
    * Validates an attachment in a body's journal. The caller's authority over its meetings has
    * already been checked.
    */
-  public void validate(MeetingFileAttached meetingFileAttached, List<JournalEntry> journal) {
+  public void validate(MeetingFileAttached meetingFileAttached, Journal journal) {
     validateReplacement(meetingFileAttached, meetingFileAttached.file(), journal);
   }
 
   /** Validates a paper for an agenda item, given the entries that attached its other papers. */
   public void validate(BusinessEvent.PaperAttached paper, List<JournalEntry> papers) {
-    validateReplacement(paper, paper.file(), papers);
+    validateReplacement(paper, paper.file(), Journal.of(papers));
   }
 
   private void onStep(
@@ -138,16 +138,14 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
   }
 
   /** A new version must replace a current file attached to the same target. */
-  private void validateReplacement(
-      JournalEvent event, AttachedFile file, List<JournalEntry> journal) {
+  private void validateReplacement(JournalEvent event, AttachedFile file, Journal journal) {
     if (file.replaces().isEmpty()) {
       return;
     }
     Optional<KnownEntry> before =
-        Journal.of(journal).asOf(java.time.Instant.MAX).known().stream()
-            .filter(known -> known.sequence() == file.replaces().get())
-            .filter(known -> known.isActive() && targetOf(known.event()).equals(targetOf(event)))
-            .findFirst();
+        journal
+            .find(file.replaces().get())
+            .filter(known -> known.isActive() && targetOf(known.event()).equals(targetOf(event)));
     if (before.isEmpty()) {
       result.addViolation(
           Reason.integrity("replaces", "The file to be replaced could not be found.")

@@ -26,15 +26,15 @@ import org.candour.engine.validation.KnownEntry;
 
 /** Reads the findings, bulletins, learning events and courses in a case's journal. */
 public final class LearningJournal {
-  private final List<JournalEntry> journal;
-  private final List<KnownEntry> all;
+
+  private final Journal journal;
   private final List<KnownEntry> entries;
 
   /** Reads a whole journal, or the part of it that one person may see. */
-  public LearningJournal(List<JournalEntry> journal) {
-    this.journal = journal;
-    this.all = Journal.of(journal).known();
-    this.entries = all.stream().filter(known -> known.event() instanceof LearningEvent).toList();
+  public LearningJournal(List<JournalEntry> history) {
+    this.journal = Journal.of(history);
+    this.entries =
+        journal.known().stream().filter(known -> known.event() instanceof LearningEvent).toList();
   }
 
   private <E> Stream<E> events(Class<E> kind) {
@@ -84,12 +84,7 @@ public final class LearningJournal {
 
   /** Returns the day on which the entry with this sequence number happened. */
   public LocalDate dayOf(long sequence) {
-    return all.stream()
-        .filter(known -> known.sequence() == sequence)
-        .findFirst()
-        .orElseThrow()
-        .happened()
-        .day();
+    return journal.find(sequence).orElseThrow().happened().day();
   }
 
   /** Returns the themes that were confirmed for a recommendation. */

@@ -12,7 +12,6 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Calculates the attendance of a body's members. Cancelled meetings and meetings with no recorded
@@ -66,12 +65,7 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
   }
 
   private Stream<String> meetings() {
-    return bodyFile
-        .journal()
-        .active()
-        .map(KnownEntry::event)
-        .filter(MeetingCalled.class::isInstance)
-        .map(called -> ((MeetingCalled) called).meeting());
+    return bodyFile.journal().active(MeetingCalled.class).map(MeetingCalled::meeting);
   }
 
   private void count(MeetingStatus meeting, Map<PersonId, Member> members) {

@@ -254,10 +254,7 @@ record BodyEventValidator(
   }
 
   private void validateCorrection(Corrected corrected) {
-    Optional<KnownEntry> known =
-        bodyFile.journal().known().stream()
-            .filter(k -> k.sequence() == corrected.place())
-            .findFirst();
+    Optional<KnownEntry> known = bodyFile.journal().find(corrected.place());
     boolean may =
         known
             .map(k -> k.event() instanceof Arrived || k.event() instanceof ChairTaken)

@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,8 +50,7 @@ public record BodyFile(
 
   /** Returns a copy with an entry appended. */
   BodyFile plus(JournalEntry entry) {
-    List<JournalEntry> longer = new ArrayList<>(journal);
-    longer.add(entry);
+    Journal longer = journal.plus(List.of(entry));
     return new BodyFile(body, longer, frameworks, calendar, appointments, cases);
   }
 

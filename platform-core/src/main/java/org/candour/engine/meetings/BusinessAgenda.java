@@ -44,7 +44,7 @@ public final class BusinessAgenda {
 
   private static final int ID_LENGTH = 25;
 
-  private final List<KnownEntry> known;
+  private final Journal journal;
   private final Set<String> cancelled;
 
   /** The meetings that are not cancelled, earliest first. */
@@ -53,15 +53,15 @@ public final class BusinessAgenda {
   private final Map<String, List<KnownEntry>> entriesByItem = new HashMap<>();
   private final List<BusinessItem> items = new ArrayList<>();
 
-  public BusinessAgenda(String body, List<JournalEntry> journal, FrameworkHistory frameworks) {
-    known = Journal.of(journal).known();
-    cancelled = MeetingReader.cancelled(known);
+  public BusinessAgenda(String body, List<JournalEntry> history, FrameworkHistory frameworks) {
+    journal = Journal.of(history);
+    cancelled = MeetingReader.cancelled(journal);
     meetings =
         called()
             .filter(meeting -> !cancelled.contains(meeting.meeting()))
             .sorted(Comparator.comparing(meeting -> meeting.startsAt().start()))
             .toList();
-    for (KnownEntry entry : known) {
+    for (KnownEntry entry : journal.known()) {
       subject(entry.event())
           .ifPresent(
               of -> entriesByItem.computeIfAbsent(of.item(), id -> new ArrayList<>()).add(entry));
@@ -72,7 +72,7 @@ public final class BusinessAgenda {
           .map(framework -> framework.bodies().get(body))
           .ifPresent(rules -> rules.agenda().items().forEach(item -> addStanding(item, meeting)));
     }
-    for (KnownEntry entry : known) {
+    for (KnownEntry entry : journal.known()) {
       if (entry.isActive() && entry.event() instanceof ItemRaised raised) {
         addRaised(raised, entry.entry());
       }
@@ -178,15 +178,13 @@ public final class BusinessAgenda {
   }
 
   private Stream<KnownEntry> entries(String meeting, Class<? extends BusinessEvent> kind) {
-    return known.stream()
-        .filter(entry -> entry.isActive() && kind.isInstance(entry.event()))
+    return journal
+        .activeEntries(kind)
         .filter(entry -> kind.cast(entry.event()).namedMeeting().equals(Optional.of(meeting)));
   }
 
   private Stream<MeetingCalled> called() {
-    return known.stream()
-        .filter(entry -> entry.isActive() && entry.event() instanceof MeetingCalled)
-        .map(entry -> MeetingReader.moved((MeetingCalled) entry.event(), known));
+    return journal.active(MeetingCalled.class).map(called -> MeetingReader.moved(called, journal));
   }
 
   private record Subject(String meeting, String item) {}
@@ -262,7 +260,7 @@ public final class BusinessAgenda {
   }
 
   private Instant cancelledAt(String meeting) {
-    return known.stream()
+    return journal.known().stream()
         .filter(
             entry -> entry.event() instanceof MeetingCalledOff off && off.meeting().equals(meeting))
         .map(entry -> entry.entry().metadata().recorded())

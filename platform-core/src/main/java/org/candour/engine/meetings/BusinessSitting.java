@@ -42,7 +42,7 @@ public record BusinessSitting(
     LocalDate day = meeting.startsAt().day();
     Framework framework = bodyFile.frameworks().on(day).orElseThrow();
     Constitution rules = rules(bodyFile, meeting).on(item.details().business());
-    Presence presence = Presence.of(meeting.meeting(), bodyFile.journal().active().toList(), at);
+    Presence presence = Presence.of(meeting.meeting(), bodyFile.journal(), at);
     Set<PersonId> aside = new HashSet<>(item.interests());
     item.caseId().map(bodyFile.cases()::get).ifPresent(summary -> aside.addAll(summary.excluded()));
     MeetingSeats seats =

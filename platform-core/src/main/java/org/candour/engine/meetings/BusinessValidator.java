@@ -262,9 +262,7 @@ record BusinessValidator(
   }
 
   private Optional<KnownEntry> target(Corrected corrected) {
-    return bodyFile.journal().known().stream()
-        .filter(entry -> entry.sequence() == corrected.place())
-        .findFirst();
+    return bodyFile.journal().find(corrected.place());
   }
 
   private Optional<MeetingStatus> meeting(String id) {

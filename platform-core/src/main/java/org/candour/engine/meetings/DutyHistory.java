@@ -88,15 +88,15 @@ public record DutyHistory(
    * @param body the body id; empty for duties that belong to no body
    * @param today the day in question
    */
-  public static DutyHistory in(String body, List<JournalEntry> journal, LocalDate today) {
-    List<KnownEntry> all = Journal.of(journal).known();
-    Set<String> attended = attended(all);
-    Set<String> calledOff = MeetingReader.cancelled(all);
+  public static DutyHistory in(String body, List<JournalEntry> history, LocalDate today) {
+    Journal journal = Journal.of(history);
+    Set<String> attended = attended(journal);
+    Set<String> calledOff = MeetingReader.cancelled(journal);
     List<Held> held = new ArrayList<>();
     Map<String, List<Occurrences.Time>> done = new HashMap<>();
-    for (KnownEntry known : all) {
+    for (KnownEntry known : journal.known()) {
       if (known.isActive() && known.event() instanceof MeetingCalled called) {
-        MeetingCalled meetingCalled = MeetingReader.moved(called, all);
+        MeetingCalled meetingCalled = MeetingReader.moved(called, journal);
         boolean ahead = !meetingCalled.startsAt().day().isBefore(today);
         if (!calledOff.contains(meetingCalled.meeting())
             && (ahead || attended.contains(meetingCalled.meeting()))) {
@@ -110,13 +110,8 @@ public record DutyHistory(
     return new DutyHistory(Map.of(body, held), done, List.of(), List.of());
   }
 
-  private static Set<String> attended(List<KnownEntry> all) {
-    return all.stream()
-        .filter(KnownEntry::isActive)
-        .map(KnownEntry::event)
-        .filter(Arrived.class::isInstance)
-        .map(event -> ((Arrived) event).meeting())
-        .collect(Collectors.toSet());
+  private static Set<String> attended(Journal journal) {
+    return journal.active(Arrived.class).map(Arrived::meeting).collect(Collectors.toSet());
   }
 
   /** Returns a copy that adds these cases' reviews and the occasions arising from their steps. */

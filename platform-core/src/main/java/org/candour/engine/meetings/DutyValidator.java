@@ -142,9 +142,7 @@ record DutyValidator(
   }
 
   private Optional<KnownEntry> known(Corrected corrected) {
-    return bodyFile.journal().known().stream()
-        .filter(known -> known.sequence() == corrected.place())
-        .findFirst();
+    return bodyFile.journal().find(corrected.place());
   }
 
   void validateCorrection(Corrected corrected) {

@@ -88,13 +88,8 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   private Stream<MeetingAnswered> answered() {
     return bodyFile
         .journal()
-        .active()
-        .map(KnownEntry::event)
-        .filter(
-            event ->
-                event instanceof MeetingAnswered meetingAnswered
-                    && isThisMeeting(meetingAnswered.meeting()))
-        .map(MeetingAnswered.class::cast);
+        .active(MeetingAnswered.class)
+        .filter(answer -> isThisMeeting(answer.meeting()));
   }
 
   /** Finds an invitee. Returns empty if the person is not expected. */

@@ -29,6 +29,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.decisions.ChairRules;
 import org.candour.engine.decisions.QuorumRules;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -38,23 +39,18 @@ import org.candour.engine.validation.KnownEntry;
 public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   public Optional<MeetingStatus> read(String meeting) {
-    List<KnownEntry> known = bodyFile.journal().active().toList();
-    return known.stream()
-        .map(KnownEntry::event)
-        .filter(MeetingCalled.class::isInstance)
-        .map(MeetingCalled.class::cast)
-        .filter(c -> c.meeting().equals(meeting))
+    return bodyFile
+        .journal()
+        .active(MeetingCalled.class)
+        .filter(called -> called.meeting().equals(meeting))
         .findFirst()
-        .flatMap(c -> read(moved(c, known), known));
+        .flatMap(called -> read(moved(called, bodyFile.journal())));
   }
 
   /** Returns the meeting's calling event with its latest start time. */
-  static MeetingCalled moved(MeetingCalled called, List<KnownEntry> known) {
-    return known.stream()
-        .filter(KnownEntry::isActive)
-        .map(KnownEntry::event)
-        .filter(MeetingMoved.class::isInstance)
-        .map(MeetingMoved.class::cast)
+  static MeetingCalled moved(MeetingCalled called, Journal journal) {
+    return journal
+        .active(MeetingMoved.class)
         .filter(moved -> moved.meeting().equals(called.meeting()))
         .reduce((earlier, later) -> later)
         .map(moved -> new MeetingCalled(called.meeting(), moved.startsAt(), called.mode()))
@@ -62,26 +58,23 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   }
 
   /** Returns the ids of cancelled meetings. */
-  static Set<String> cancelled(List<KnownEntry> known) {
-    return known.stream()
-        .filter(KnownEntry::isActive)
-        .map(KnownEntry::event)
-        .filter(MeetingCalledOff.class::isInstance)
-        .map(off -> ((MeetingCalledOff) off).meeting())
+  static Set<String> cancelled(Journal journal) {
+    return journal
+        .active(MeetingCalledOff.class)
+        .map(MeetingCalledOff::meeting)
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private Optional<MeetingStatus> read(MeetingCalled called, List<KnownEntry> known) {
+  private Optional<MeetingStatus> read(MeetingCalled called) {
     Optional<Framework> framework = bodyFile.frameworks().on(called.startsAt().day());
     return framework
         .flatMap(f -> f.body(bodyFile.body()))
-        .map(body -> read(called, known, framework.orElseThrow(), body));
+        .map(body -> read(called, framework.orElseThrow(), body));
   }
 
-  private MeetingStatus read(
-      MeetingCalled called, List<KnownEntry> known, Framework framework, Body body) {
-    Presence presence = Presence.of(called.meeting(), known, at);
-    List<ItemListed> listed = listed(called, known);
+  private MeetingStatus read(MeetingCalled called, Framework framework, Body body) {
+    Presence presence = Presence.of(called.meeting(), bodyFile.journal(), at);
+    List<ItemListed> listed = listed(called);
     List<Facts> cases = listed.stream().map(i -> summary(i).facts()).distinct().toList();
     MeetingSeats seats = seats(called, framework, body);
     return new MeetingStatus(
@@ -90,11 +83,11 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         called.meeting(),
         called.startsAt(),
         called.mode(),
-        cancelled(known).contains(called.meeting()),
+        cancelled(bodyFile.journal()).contains(called.meeting()),
         presence.present().stream().map(a -> seats.forMeeting(a, cases)).toList(),
         presence.departed().stream().map(a -> seats.forMeeting(a, cases)).toList(),
         presence.chair(),
-        listed.stream().flatMap(i -> item(called, i, known, presence).stream()).toList());
+        listed.stream().flatMap(i -> item(called, i, presence).stream()).toList());
   }
 
   private MeetingSeats seats(MeetingCalled called, Framework framework, Body body) {
@@ -102,11 +95,10 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         framework.register(), body, bodyFile.appointments(), called.startsAt().day());
   }
 
-  private static List<ItemListed> listed(MeetingCalled called, List<KnownEntry> known) {
-    return known.stream()
-        .map(KnownEntry::event)
-        .filter(ItemListed.class::isInstance)
-        .map(ItemListed.class::cast)
+  private List<ItemListed> listed(MeetingCalled called) {
+    return bodyFile
+        .journal()
+        .active(ItemListed.class)
         .filter(i -> i.meeting().equals(called.meeting()))
         .toList();
   }
@@ -117,8 +109,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   }
 
   /** Quorum, chair and votes follow the framework version of the item's review. */
-  private Optional<ItemStanding> item(
-      MeetingCalled called, ItemListed listed, List<KnownEntry> known, Presence presence) {
+  private Optional<ItemStanding> item(MeetingCalled called, ItemListed listed, Presence presence) {
     int version = summary(listed).versions().getOrDefault(listed.review(), 0);
     return bodyFile
         .frameworks()
@@ -128,7 +119,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
             f ->
                 Optional.ofNullable(f.bodies().get(bodyFile.body()))
                     .map(c -> c.on(business(f, listed)))
-                    .map(c -> item(called, listed, known, presence, f, c)));
+                    .map(c -> item(called, listed, presence, f, c)));
   }
 
   /** An item's kind of business depends on its step. */
@@ -143,13 +134,12 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   private ItemStanding item(
       MeetingCalled called,
       ItemListed listed,
-      List<KnownEntry> known,
       Presence presence,
       Framework framework,
       Constitution constitution) {
     Facts facts = summary(listed).facts();
     LocalDate day = called.startsAt().day();
-    Set<PersonId> aside = new HashSet<>(interests(listed, known));
+    Set<PersonId> aside = new HashSet<>(interests(listed));
     aside.addAll(summary(listed).excluded());
     MeetingSeats seats = seats(called, framework, constitution.body());
     List<Attendee> present =
@@ -162,7 +152,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
             bodyFile.body(),
             called.meeting(),
             listed.item(),
-            known.get(known.size() - 1).sequence(),
+            lastActiveSequence(),
             "",
             presence.chair(),
             present,
@@ -183,14 +173,17 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         chair.eligibleChairs(sitting),
         chair.against(sitting),
         sitting,
-        concluded(listed, known),
-        invited(listed, known));
+        concluded(listed),
+        invited(listed));
   }
 
   /** Returns an item's current invitees, in the order invited. */
-  private static List<PersonId> invited(ItemListed listed, List<KnownEntry> known) {
+  private List<PersonId> invited(ItemListed listed) {
     Set<PersonId> invited = new LinkedHashSet<>();
-    for (KnownEntry entry : known) {
+    for (KnownEntry entry : bodyFile.journal().known()) {
+      if (!entry.isActive()) {
+        continue;
+      }
       if (entry.event() instanceof Invited otherInvited
           && otherInvited.item().equals(listed.item())) {
         invited.add(otherInvited.person());
@@ -212,23 +205,31 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   }
 
   /** An interest applies to the whole of one item at one meeting, whenever it was declared. */
-  private static Set<PersonId> interests(ItemListed listed, List<KnownEntry> known) {
-    return known.stream()
-        .map(KnownEntry::event)
-        .filter(InterestDeclared.class::isInstance)
-        .map(InterestDeclared.class::cast)
+  private Set<PersonId> interests(ItemListed listed) {
+    return bodyFile
+        .journal()
+        .active(InterestDeclared.class)
         .filter(i -> i.meeting().equals(listed.meeting()) && i.item().equals(listed.item()))
         .map(InterestDeclared::person)
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private static Optional<String> concluded(ItemListed listed, List<KnownEntry> known) {
-    return known.stream()
-        .map(KnownEntry::event)
-        .filter(ItemConcluded.class::isInstance)
-        .map(ItemConcluded.class::cast)
+  private Optional<String> concluded(ItemListed listed) {
+    return bodyFile
+        .journal()
+        .active(ItemConcluded.class)
         .filter(c -> c.meeting().equals(listed.meeting()) && c.item().equals(listed.item()))
         .map(ItemConcluded::option)
         .reduce((a, b) -> b);
+  }
+
+  /** There is always one, because the meeting has been called. */
+  private long lastActiveSequence() {
+    List<KnownEntry> known = bodyFile.journal().known();
+    int last = known.size() - 1;
+    while (!known.get(last).isActive()) {
+      last--;
+    }
+    return known.get(last).sequence();
   }
 }

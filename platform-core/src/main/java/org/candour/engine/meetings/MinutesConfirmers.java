@@ -20,12 +20,9 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
   private Stream<PersonId> turnsInChair() {
     return bodyFile
         .journal()
-        .active()
-        .filter(
-            k ->
-                k.event() instanceof ChairTaken chairTaken
-                    && chairTaken.meeting().equals(meeting.meeting()))
-        .map(k -> ((ChairTaken) k.event()).person());
+        .active(ChairTaken.class)
+        .filter(turn -> turn.meeting().equals(meeting.meeting()))
+        .map(ChairTaken::person);
   }
 
   /**

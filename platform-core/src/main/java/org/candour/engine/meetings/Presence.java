@@ -14,6 +14,7 @@ import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.journal.AttendanceEvent.Departed;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -27,29 +28,31 @@ import org.candour.engine.validation.KnownEntry;
  */
 record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId> chair) {
 
-  static Presence of(String meeting, List<KnownEntry> known, Instant at) {
+  static Presence of(String meeting, Journal journal, Instant at) {
     Map<PersonId, List<KnownEntry>> byPerson = new LinkedHashMap<>();
-    for (KnownEntry k : known) {
-      if (!k.happened().start().isAfter(at)) {
-        person(k.event(), meeting)
-            .ifPresent(person -> byPerson.computeIfAbsent(person, x -> new ArrayList<>()).add(k));
+    for (KnownEntry entry : journal.known()) {
+      if (entry.isActive() && !entry.happened().start().isAfter(at)) {
+        person(entry.event(), meeting)
+            .ifPresent(
+                person -> byPerson.computeIfAbsent(person, x -> new ArrayList<>()).add(entry));
       }
     }
     List<Arrived> here = new ArrayList<>();
     List<Arrived> gone = new ArrayList<>();
     byPerson.values().forEach(moves -> classify(inOrder(moves), here, gone));
     Set<PersonId> in = here.stream().map(Arrived::person).collect(Collectors.toSet());
-    return new Presence(here, gone, chair(meeting, known, at).filter(in::contains));
+    return new Presence(here, gone, chair(meeting, journal, at).filter(in::contains));
   }
 
-  private static Optional<PersonId> chair(String meeting, List<KnownEntry> known, Instant at) {
+  private static Optional<PersonId> chair(String meeting, Journal journal, Instant at) {
     List<KnownEntry> taken =
-        known.stream()
-            .filter(k -> k.event() instanceof ChairTaken c && c.meeting().equals(meeting))
-            .filter(k -> !k.happened().start().isAfter(at))
+        journal
+            .active()
+            .filter(entry -> entry.event() instanceof ChairTaken c && c.meeting().equals(meeting))
+            .filter(entry -> !entry.happened().start().isAfter(at))
             .toList();
     return inOrder(taken).stream()
-        .map(k -> ((ChairTaken) k.event()).person())
+        .map(entry -> ((ChairTaken) entry.event()).person())
         .reduce((earlier, later) -> later);
   }
 
@@ -63,9 +66,9 @@ record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId
   }
 
   private static List<KnownEntry> inOrder(List<KnownEntry> moves) {
-    return moves.stream().anyMatch(k -> k.happened().dayOnly())
+    return moves.stream().anyMatch(entry -> entry.happened().dayOnly())
         ? moves
-        : moves.stream().sorted(Comparator.comparing(k -> k.happened().start())).toList();
+        : moves.stream().sorted(Comparator.comparing(entry -> entry.happened().start())).toList();
   }
 
   private static void classify(List<KnownEntry> moves, List<Arrived> here, List<Arrived> gone) {

@@ -1,10 +1,8 @@
 package org.candour.engine.participants;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +16,6 @@ import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
 import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -77,7 +74,7 @@ public record AccessRecord(
   /** The answer key that holds the reason in access events. */
   public static final String REASON = "reason";
 
-  public static AccessRecord of(List<JournalEntry> journal) {
+  public static AccessRecord of(Journal journal) {
     AccessRecord read =
         new AccessRecord(
             new LinkedHashMap<>(),
@@ -86,7 +83,7 @@ public record AccessRecord(
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>());
-    for (KnownEntry known : new ArrayList<>(Journal.of(journal).known())) {
+    for (KnownEntry known : journal.known()) {
       if (known.isActive()) {
         read.read(known);
       }

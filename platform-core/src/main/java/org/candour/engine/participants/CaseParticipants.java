@@ -213,13 +213,9 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return caseFile
         .journal()
         .asOf(whole.knownAt())
-        .active()
-        .flatMap(
-            known ->
-                known.event() instanceof CommentEvent.DraftCirculated round
-                        && round.review().equals(review.review())
-                    ? round.bodies().stream()
-                    : Stream.empty())
+        .active(CommentEvent.DraftCirculated.class)
+        .filter(round -> round.review().equals(review.review()))
+        .flatMap(round -> round.bodies().stream())
         .map(
             body ->
                 new Involvement(

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -22,19 +21,17 @@ import org.candour.engine.validation.SupersededEntryCheck;
  */
 public record UnconfirmedAttendance(PersonId person, long sequence, Instant at, boolean waits) {
   /** Returns all unconfirmed attendances in a case, except those of each entry's author. */
-  public static List<UnconfirmedAttendance> in(List<JournalEntry> journal) {
-    List<KnownEntry> known = Journal.of(journal).known();
+  public static List<UnconfirmedAttendance> in(Journal journal) {
     Set<ResponseKey> responseKeys = new HashSet<>();
-    known.stream()
-        .filter(KnownEntry::isActive)
-        .filter(k -> k.event() instanceof RecordAnswered)
+    journal
+        .activeEntries(RecordAnswered.class)
         .forEach(
             k ->
                 responseKeys.add(
                     new ResponseKey(
                         k.entry().metadata().by().person(), ((RecordAnswered) k.event()).place())));
-    SupersededEntryCheck since = new SupersededEntryCheck(known);
-    return known.stream()
+    SupersededEntryCheck since = new SupersededEntryCheck(journal);
+    return journal.known().stream()
         .filter(k -> k.isActive() || (k.awaitsConfirmation() && !since.isSuperseded(k)))
         .flatMap(UnconfirmedAttendance::of)
         .filter(

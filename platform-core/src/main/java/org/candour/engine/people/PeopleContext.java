@@ -16,6 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.calendar.ClosureValidator;
 import org.candour.engine.calendar.Closures;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
 /**
@@ -49,7 +50,8 @@ record PeopleContext(
   /** Returns the roster as it would be without one entry. */
   Roster without(long sequence) {
     return Roster.of(
-        people.journal().stream().filter(e -> e.sequence() != sequence).toList(), Instant.MAX);
+        Journal.of(people.journal().stream().filter(e -> e.sequence() != sequence).toList()),
+        Instant.MAX);
   }
 
   boolean isCaller(PersonId person) {

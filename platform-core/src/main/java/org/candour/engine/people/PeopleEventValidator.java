@@ -33,7 +33,6 @@ import org.candour.engine.cases.ReferralValidator;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.ErasureValidator;
-import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
@@ -273,10 +272,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   }
 
   private void validateWithdrawal(Corrected corrected) {
-    Optional<KnownEntry> known =
-        Journal.of(context.people().journal()).known().stream()
-            .filter(k -> k.sequence() == corrected.place())
-            .findFirst();
+    Optional<KnownEntry> known = context.people().journal().find(corrected.place());
     boolean may =
         known
             .map(k -> k.event() instanceof Appointed || k.event() instanceof AppointmentEnded)

@@ -1,11 +1,11 @@
 package org.candour.engine.people;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.validation.Journal;
 
 /**
  * The engine's input for the people of one partnership, as immutable values.
@@ -17,35 +17,20 @@ import org.candour.domain.time.WorkingCalendar;
  */
 public record PeopleFile(
     JournalSubject subject,
-    List<JournalEntry> journal,
+    Journal journal,
     FrameworkHistory frameworks,
     WorkingCalendar calendar,
     boolean founding,
     boolean withoutCases) {
-
-  /** Creates the input for a partnership that may have cases. */
-  public PeopleFile(
-      JournalSubject subject,
-      List<JournalEntry> journal,
-      FrameworkHistory frameworks,
-      WorkingCalendar calendar,
-      boolean founding) {
-    this(subject, journal, frameworks, calendar, founding, false);
-  }
 
   /** Returns a copy for a partnership that has had no case yet. */
   public PeopleFile beforeFirstCase() {
     return new PeopleFile(subject, journal, frameworks, calendar, founding, true);
   }
 
-  public PeopleFile {
-    journal = List.copyOf(journal);
-  }
-
   /** Returns a copy with an entry appended. */
   PeopleFile plus(JournalEntry entry) {
-    List<JournalEntry> longer = new ArrayList<>(journal);
-    longer.add(entry);
+    Journal longer = journal.plus(List.of(entry));
     return new PeopleFile(subject, longer, frameworks, calendar, founding, withoutCases);
   }
 }

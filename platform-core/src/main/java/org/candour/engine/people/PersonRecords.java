@@ -21,6 +21,7 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Journal;
 
 /**
  * A partnership's journal grouped by person, for the retention of personal data.
@@ -31,7 +32,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
 
   /** Groups the journal. A person who accepted an invitation is one person under both ids. */
   public static PersonRecords in(List<JournalEntry> journal) {
-    Roster roster = Roster.of(journal, Instant.MAX);
+    Roster roster = Roster.of(Journal.of(journal), Instant.MAX);
     Map<PersonId, List<JournalEntry>> all = new LinkedHashMap<>();
     Map<Long, PersonId> bySequence = new HashMap<>();
     Map<String, PersonId> byAppointment = new HashMap<>();

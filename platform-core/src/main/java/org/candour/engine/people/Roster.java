@@ -21,7 +21,6 @@ import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
 import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.tenancy.PersonId;
@@ -87,14 +86,14 @@ public record Roster(
   }
 
   /** Reads the roster from the journal up to an instant. */
-  public static Roster of(List<JournalEntry> journal, Instant asKnownAt) {
+  public static Roster of(Journal journal, Instant asKnownAt) {
     Map<PersonId, Value> names = new HashMap<>();
     Map<PersonId, Value> addresses = new HashMap<>();
     Map<PersonId, ContactDetails> reaches = new HashMap<>();
     Map<PersonId, InvitedPerson> invited = new HashMap<>();
     Map<String, AppointmentStatus> held = new LinkedHashMap<>();
     Map<PersonId, PersonId> accounts = new HashMap<>();
-    List<KnownEntry> entries = Journal.of(journal).asOf(asKnownAt).known();
+    List<KnownEntry> entries = journal.asOf(asKnownAt).known();
     for (KnownEntry known : entries) {
       if (!known.entry().effective()) {
         continue;

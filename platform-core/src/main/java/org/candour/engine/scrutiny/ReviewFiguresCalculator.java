@@ -38,6 +38,7 @@ import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.cases.ScrutinyValidator;
 import org.candour.engine.scrutiny.ReviewFigures.Limits;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Calculates the figures of each review in a case from its status and journal. */
@@ -49,15 +50,15 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     if (assessment.mistake().isPresent()) {
       return List.of();
     }
-    List<KnownEntry> known = caseFile.journal().asOf(now).known();
-    int challenges = ScrutinyValidator.countUnanswered(known);
+    Journal journal = caseFile.journal().asOf(now);
+    int challenges = ScrutinyValidator.countUnanswered(journal);
     return assessment.reviews().stream()
-        .map(r -> of(r, assessment, entriesOf(r, known), challenges))
+        .map(r -> of(r, assessment, entriesOf(r, journal), challenges))
         .toList();
   }
 
-  private static List<KnownEntry> entriesOf(ReviewStatus review, List<KnownEntry> known) {
-    return known.stream()
+  private static List<KnownEntry> entriesOf(ReviewStatus review, Journal journal) {
+    return journal.known().stream()
         .filter(k -> !k.withdrawn())
         .filter(
             k -> ReviewJournalIndex.reviewOf(k.event()).filter(review.review()::equals).isPresent())

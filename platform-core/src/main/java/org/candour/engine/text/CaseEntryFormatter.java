@@ -28,6 +28,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.validation.Journal;
 
 /**
  * Describes a case's entries in its framework's terms.
@@ -67,7 +68,8 @@ public record CaseEntryFormatter(
 
   private EntryText text(JournalEntry entry) {
     if (entry.event() instanceof ContactEvent contact) {
-      return new ContactEntryFormatter(names(frameworkOf(entry)), history).text(contact);
+      return new ContactEntryFormatter(names(frameworkOf(entry)), Journal.of(history))
+          .text(contact);
     }
     return entry.event() instanceof FamilyEvent event
         ? FamilyEntryFormatter.text(event, history)

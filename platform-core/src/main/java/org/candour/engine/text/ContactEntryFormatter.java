@@ -1,9 +1,7 @@
 package org.candour.engine.text;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.ContactEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
@@ -11,7 +9,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.validation.Journal;
 
 /** Describes contact with the family and practitioners. A title never includes a name. */
-record ContactEntryFormatter(CaseNames names, List<JournalEntry> history) {
+record ContactEntryFormatter(CaseNames names, Journal history) {
 
   EntryText text(ContactEvent event) {
     if (event instanceof ContactEvent.FamilyContactNamed named) {
@@ -46,7 +44,7 @@ record ContactEntryFormatter(CaseNames names, List<JournalEntry> history) {
 
   private Optional<String> name(String member) {
     if (Contacts.isPractitioner(member)) {
-      return Contacts.of(Journal.of(history).known()).person(member).map(Contact::name);
+      return Contacts.of(history).person(member).map(Contact::name);
     }
     Family family = Family.includingRemoved(history);
     return family.member(member).map(family::nameWithRelationship);

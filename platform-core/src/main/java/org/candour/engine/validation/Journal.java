@@ -2,6 +2,7 @@ package org.candour.engine.validation;
 
 import java.time.Instant;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -57,12 +58,32 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
 
   /** Returns their events of one kind, as corrected. */
   public <E> Stream<E> active(Class<E> kind) {
-    return active().map(KnownEntry::event).filter(kind::isInstance).map(kind::cast);
+    return activeEntries(kind).map(entry -> kind.cast(entry.event()));
+  }
+
+  /** Returns the active entries whose events are of one kind. */
+  public Stream<KnownEntry> activeEntries(Class<?> kind) {
+    return known().stream().filter(entry -> kind.isInstance(entry.event()) && entry.isActive());
   }
 
   /** Finds an entry by its sequence number. */
   public Optional<KnownEntry> find(long sequence) {
-    return known().stream().filter(entry -> entry.sequence() == sequence).findFirst();
+    List<KnownEntry> all = known();
+    // A whole journal has no gaps, so only a filtered one needs searching.
+    if (sequence >= 1 && sequence <= all.size()) {
+      KnownEntry candidate = all.get((int) sequence - 1);
+      if (candidate.sequence() == sequence) {
+        return Optional.of(candidate);
+      }
+    }
+    return all.stream().filter(entry -> entry.sequence() == sequence).findFirst();
+  }
+
+  /** Returns a new journal with these entries appended. */
+  public Journal plus(List<JournalEntry> more) {
+    List<JournalEntry> longer = new ArrayList<>(entries);
+    longer.addAll(more);
+    return new Journal(longer);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.candour.engine.validation;
 
-import java.util.List;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.JournalEvent;
@@ -11,9 +10,9 @@ import org.candour.domain.journal.ReviewStepKey;
  * Checks whether an entry without effect has been superseded by a later, effective entry for the
  * same step.
  */
-public record SupersededEntryCheck(List<KnownEntry> all) {
+public record SupersededEntryCheck(Journal journal) {
   public boolean isSuperseded(KnownEntry before) {
-    return all.stream()
+    return journal.known().stream()
         .anyMatch(
             k ->
                 k.sequence() > before.sequence()

@@ -42,6 +42,7 @@ import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonAccounts;
+import org.candour.engine.validation.Journal;
 import org.candour.proof.ByteString;
 
 /**
@@ -184,13 +185,17 @@ public final class PartnershipData {
 
   /** A journal with the hash at the head of its chain. */
   public record StoredJournal(List<JournalEntry> entries, ByteString head) {
+    public StoredJournal {
+      entries = Journal.of(entries);
+    }
+
     /** Returns the empty journal of a new subject. */
     public static StoredJournal empty() {
       return new StoredJournal(List.of(), ByteString.of(HashChain.start()));
     }
 
     StoredJournal plus(List<JournalEntry> more, ByteString newHead) {
-      return new StoredJournal(Stream.concat(entries.stream(), more.stream()).toList(), newHead);
+      return new StoredJournal(Journal.of(entries).plus(more), newHead);
     }
   }
 
@@ -231,7 +236,8 @@ public final class PartnershipData {
 
   /** Returns the engine's input for the partnership's people. */
   public PeopleFile peopleFile(JournalSubject subject, StoredJournal journal, boolean founding) {
-    return new PeopleFile(subject, journal.entries(), history, calendar, founding);
+    return new PeopleFile(
+        subject, Journal.of(journal.entries()), history, calendar, founding, false);
   }
 
   public CaseFile asCaseFile(String caseId, StoredJournal journal) {
