@@ -8,7 +8,7 @@ public final class CloseableStore extends JpaStore implements AutoCloseable {
   private final EntityManagerFactory factory;
   private final HikariDataSource connections;
 
-  private CloseableStore(EntityManagerFactory factory, HikariDataSource connections) {
+  CloseableStore(EntityManagerFactory factory, HikariDataSource connections) {
     super(factory, connections.getHikariPoolMXBean()::softEvictConnections);
     this.factory = factory;
     this.connections = connections;

@@ -1,7 +1,6 @@
 package org.candour.persistence;
 
 import com.zaxxer.hikari.HikariDataSource;
-import jakarta.persistence.EntityManagerFactory;
 import java.sql.SQLException;
 import java.util.function.Function;
 import org.candour.application.common.store.Store;
@@ -23,9 +22,9 @@ public final class StandaloneStore {
                 password,
                 CONNECTIONS,
                 DatabaseTimeouts.INTERACTIVE);
-        EntityManagerFactory factory = StorePersistenceUnit.open(connections)) {
-      return work.apply(
-          new JpaStore(factory, connections.getHikariPoolMXBean()::softEvictConnections));
+        CloseableStore store =
+            new CloseableStore(StorePersistenceUnit.open(connections), connections)) {
+      return work.apply(store);
     }
   }
 }

@@ -20,10 +20,6 @@ public record JournalIdentity(
   /** The kind of a partnership's chain of refusals. */
   static final String REFUSALS = "refusals";
 
-  boolean isCase() {
-    return kind.equals(CASE);
-  }
-
   /** Returns the journal's name for reports. */
   String displayName() {
     return reference

@@ -2,15 +2,15 @@ package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.organisations.OrganisationService;
 import org.candour.application.reviews.reports.LetterheadService;
 
 /** Adds a demo partnership's letterhead and named organisations. */
-record DemoDirectory(Casework casework) {
+record DemoDirectory(LetterheadService letterheads, OrganisationService organisations) {
   void seed(TenantUser manager) {
     for (JsonNode partnership :
         DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read("people"))) {
@@ -23,7 +23,7 @@ record DemoDirectory(Casework casework) {
     LetterheadService.Update letterhead =
         new LetterheadService.Update(
             address, "01632 960 100", "business.unit@example.org", Optional.empty(), false);
-    DemoScriptRunner.requireSuccess(casework.letterhead().save(manager, letterhead));
+    DemoScriptRunner.requireSuccess(letterheads.save(manager, letterhead));
   }
 
   private void addOrganisation(TenantUser manager, JsonNode organisation) {
@@ -36,7 +36,6 @@ record DemoDirectory(Casework casework) {
             Optional.empty());
     OrganisationCommand add =
         new OrganisationCommand.AddOrganisation(details, Optional.empty(), false);
-    DemoScriptRunner.requireSuccess(
-        casework.organisations().execute(manager, add, CommandOptions.now()));
+    DemoScriptRunner.requireSuccess(organisations.execute(manager, add, CommandOptions.now()));
   }
 }

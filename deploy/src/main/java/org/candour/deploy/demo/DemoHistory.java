@@ -39,13 +39,11 @@ public class DemoHistory {
     this.seeder = seeder;
   }
 
-  /** Adds it all. Throws if a row is not imported. */
-  public void seed() {
-    DemoUser.partnerships(DemoUser.everyone()).forEach(this::seed);
-  }
-
+  /** Throws if a row is not imported. */
   void seed(PartnershipId partnership) {
-    new DemoScrutiny(casework).seed(partnership);
+    new DemoScrutiny(
+            casework.scrutinyAudits(), casework.cases(), casework.partnerships(), casework::now)
+        .seed(partnership);
     DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("fictional")).forEach(this::open);
     JsonNode data = DemoDataFiles.read("history");
     DemoDataFiles.itemsOf(partnership, data.path("partnerships"))

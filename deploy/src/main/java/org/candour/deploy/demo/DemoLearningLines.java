@@ -11,9 +11,10 @@ import org.candour.api.assurance.learning.LearningCommandParser;
 import org.candour.api.assurance.learning.SharingCommandParser;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.LearningItem;
+import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
@@ -26,11 +27,15 @@ import org.candour.application.messaging.mail.SurveyLinkIssuer;
  * event, {@code link-findings} names a theme, and {@code replies} answers the survey just sent.
  */
 final class DemoLearningLines {
-  private final Casework casework;
+  private final LearningService learning;
+  private final SharingService sharing;
+  private final SurveyService surveys;
   private List<SurveyLinkIssuer.Issued> links = List.of();
 
-  DemoLearningLines(Casework casework) {
-    this.casework = casework;
+  DemoLearningLines(LearningService learning, SharingService sharing, SurveyService surveys) {
+    this.learning = learning;
+    this.sharing = sharing;
+    this.surveys = surveys;
   }
 
   static boolean handles(ObjectNode line) {
@@ -47,8 +52,7 @@ final class DemoLearningLines {
       JsonRequest json = JsonRequest.of(line);
       SharingCommand command = SharingCommandParser.read(json, latestShared(user, reference));
       json.validate();
-      DemoScriptRunner.requireSuccess(
-          casework.sharing().execute(user, command, CommandOptions.now()));
+      DemoScriptRunner.requireSuccess(sharing.execute(user, command, CommandOptions.now()));
     } else {
       execute(user, reference, line);
     }
@@ -60,7 +64,7 @@ final class DemoLearningLines {
     }
     if (line.has("theme")) {
       String theme = line.remove("theme").asText();
-      casework.learning().findings(user).stream()
+      learning.findings(user).stream()
           .filter(finding -> finding.themes().contains(theme))
           .map(LearningItem::id)
           .forEach(line.putArray("findings")::add);
@@ -70,13 +74,12 @@ final class DemoLearningLines {
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
     links =
-        DemoScriptRunner.requireSuccess(
-                casework.learning().execute(user, reference, command, options))
+        DemoScriptRunner.requireSuccess(learning.execute(user, reference, command, options))
             .links();
   }
 
   private String latestShared(TenantUser user, String reference) {
-    return casework.sharing().list(user).orElseThrow().stream()
+    return sharing.list(user).orElseThrow().stream()
         .filter(item -> item.reference().equals(Optional.of(reference)))
         .map(SharedLearning::id)
         .max(Comparator.naturalOrder())
@@ -91,10 +94,7 @@ final class DemoLearningLines {
               .get(i)
               .propertyStream()
               .collect(Collectors.toMap(Map.Entry::getKey, answer -> answer.getValue().asText()));
-      if (casework
-              .surveys()
-              .reply(link.partnership().value(), link.secret().value(), answers)
-              .status()
+      if (surveys.reply(link.partnership().value(), link.secret().value(), answers).status()
           != SurveyService.Status.RECEIVED) {
         throw new IllegalStateException("reply " + (i + 1) + " was refused");
       }

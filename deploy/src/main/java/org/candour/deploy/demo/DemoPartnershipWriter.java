@@ -83,7 +83,8 @@ public class DemoPartnershipWriter {
       if (bundled) {
         stoppedEarly.addAll(seeder.addLearning(partnership));
       }
-      new DemoReports(casework, attachments).seed(partnership);
+      new DemoReports(casework.matters(), casework.periodReports(), clock, attachments)
+          .seed(partnership);
     } catch (IllegalStateException refused) {
       stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());
     }

@@ -2,13 +2,14 @@ package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.inject.Inject;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -29,20 +30,24 @@ public class DemoReports {
 
   private static final int DAYS_TO_WRITE = 21;
 
-  private final Casework casework;
+  private final MatterService matters;
+  private final PeriodReportService reports;
+  private final InstantSource clock;
   private final AttachmentService attachments;
 
   @Inject
-  public DemoReports(Casework casework, AttachmentService attachments) {
-    this.casework = casework;
+  public DemoReports(
+      MatterService matters,
+      PeriodReportService reports,
+      InstantSource clock,
+      AttachmentService attachments) {
+    this.matters = matters;
+    this.reports = reports;
+    this.clock = clock;
     this.attachments = attachments;
   }
 
-  /** Adds them all. Throws if anything is refused. */
-  public void seed() {
-    DemoUser.partnerships(DemoUser.everyone()).forEach(this::seed);
-  }
-
+  /** Throws if anything is refused. */
   void seed(PartnershipId partnership) {
     JsonNode data = DemoDataFiles.read("reports");
     DemoDataFiles.itemsOf(partnership, data.path("reports"))
@@ -54,21 +59,19 @@ public class DemoReports {
         new TenantUser(
             new PartnershipId(report.path("partnership").asText()),
             new PersonId(report.path("by").asText()));
-    LocalDate due = LondonTime.dayOf(casework.now()).plusDays(DAYS_TO_WRITE);
+    LocalDate due = LondonTime.dayOf(clock.instant()).plusDays(DAYS_TO_WRITE);
     Outcome<CaseView> opened =
-        casework
-            .matters()
-            .open(
-                unit,
-                report.path("matter").asText(),
-                Map.of(
-                    MatterType.TITLE,
-                    new Value.Text("Last year’s report"),
-                    "report-due",
-                    new Value.Moment(new OnDate(due.plusWeeks(1)))),
-                CommandOptions.now());
+        matters.open(
+            unit,
+            report.path("matter").asText(),
+            Map.of(
+                MatterType.TITLE,
+                new Value.Text("Last year’s report"),
+                "report-due",
+                new Value.Moment(new OnDate(due.plusWeeks(1)))),
+            CommandOptions.now());
     DemoScriptRunner.requireSuccess(opened);
-    PeriodReportService reports = casework.periodReports();
+
     ReportKey key =
         reports.keyOf(unit, ((Outcome.Done<CaseView>) opened).result().reference()).orElseThrow();
     List<PeriodReportCommand> commands = new ArrayList<>();

@@ -74,7 +74,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     this.framework = framework;
     this.dates = dates;
     this.documents = documents;
-    this.learning = new DemoLearningLines(casework);
+    this.learning =
+        new DemoLearningLines(casework.learning(), casework.sharing(), casework.surveys());
     this.actions = new DemoScriptActions(casework, documents, framework);
   }
 

@@ -2,17 +2,19 @@ package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Function;
 import org.candour.api.assurance.scrutiny.ScrutinyAuditCommandParser;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
@@ -20,20 +22,20 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
 /** Gives the demo's scrutineer an audit in progress, a submitted one and a diary. */
-record DemoScrutiny(Casework casework) {
+record DemoScrutiny(
+    ScrutinyAuditService audits,
+    CaseService cases,
+    PartnershipService partnerships,
+    InstantSource clock) {
 
   /** Throws if a line is refused. */
-  void seed() {
-    DemoUser.partnerships(DemoUser.everyone()).forEach(this::seed);
-  }
-
   void seed(PartnershipId partnership) {
     for (JsonNode script : DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("scrutiny"))) {
       TenantUser user = new TenantUser(partnership, new PersonId(script.path("by").asText()));
-      Framework framework = casework.partnerships().caller(user).orElseThrow().framework();
+      Framework framework = partnerships.caller(user).orElseThrow().framework();
       DemoScriptDates dates =
           new DemoScriptDates(
-              LondonTime.dayOf(casework.now()), BankHolidays.of(framework.bankHolidays()));
+              LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
       for (JsonNode line : script.path("lines")) {
         run(user, framework, (ObjectNode) dates.resolve(line, Map.of()));
       }
@@ -41,7 +43,7 @@ record DemoScrutiny(Casework casework) {
   }
 
   private void run(TenantUser user, Framework framework, ObjectNode line) {
-    ScrutinyAuditService audits = casework.scrutinyAudits();
+
     CommandOptions now = CommandOptions.now();
     if (line.has("begin")) {
       DemoScriptRunner.requireSuccess(
@@ -59,13 +61,11 @@ record DemoScrutiny(Casework casework) {
       TenantUser unit =
           new TenantUser(user.partnership(), new PersonId(line.remove("answer").asText()));
       DemoScriptRunner.requireSuccess(
-          casework
-              .cases()
-              .execute(
-                  unit,
-                  audit.reference(),
-                  parse(line, json -> CaseCommandParser.read(json, framework)),
-                  now));
+          cases.execute(
+              unit,
+              audit.reference(),
+              parse(line, json -> CaseCommandParser.read(json, framework)),
+              now));
       return;
     }
     audit

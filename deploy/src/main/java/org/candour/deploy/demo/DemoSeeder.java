@@ -162,7 +162,8 @@ public class DemoSeeder {
     List<InitialAppointment> first =
         holders.stream().filter(h -> h.holding().filter(running::contains).isPresent()).toList();
     provisioner.appoint(partnership, first, framework.inForceFrom());
-    new DemoDirectory(casework).seed(new TenantUser(partnership, first.get(0).person()));
+    new DemoDirectory(casework.letterhead(), casework.organisations())
+        .seed(new TenantUser(partnership, first.get(0).person()));
     Set<PersonId> known =
         first.stream().map(InitialAppointment::person).collect(Collectors.toSet());
     for (InitialAppointment holder : holders) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.api.people.auth.TokenIssuer;
-import org.candour.application.Casework;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -25,7 +25,7 @@ public class DemoSignInProvider implements DemoSignIns {
 
   private final Config config;
   private final DemoSeeder seeder;
-  private final Casework casework;
+  private final PartnershipService partnerships;
   private final PartnershipProvisioner provisioner;
   private final DemoSeedingQueue queue;
 
@@ -33,12 +33,12 @@ public class DemoSignInProvider implements DemoSignIns {
   public DemoSignInProvider(
       Config config,
       DemoSeeder seeder,
-      Casework casework,
+      PartnershipService partnerships,
       PartnershipProvisioner provisioner,
       DemoSeedingQueue queue) {
     this.config = config;
     this.seeder = seeder;
-    this.casework = casework;
+    this.partnerships = partnerships;
     this.provisioner = provisioner;
     this.queue = queue;
   }
@@ -63,7 +63,7 @@ public class DemoSignInProvider implements DemoSignIns {
 
   /** A fictional partnership does not exist until shortly after the first start. */
   private boolean isAppointed(DemoUser user) {
-    return casework.partnerships().of(user.person()).stream()
+    return partnerships.of(user.person()).stream()
         .anyMatch(membership -> membership.partnership().equals(user.partnership().value()));
   }
 
@@ -91,8 +91,7 @@ public class DemoSignInProvider implements DemoSignIns {
       Framework framework = provisioner.framework(user.partnership());
       return Optional.of(toPerson(user, user.name(), user.capacities(framework), framework));
     }
-    return casework
-        .partnerships()
+    return partnerships
         .resolveCaller(new TenantUser(user.partnership(), user.person()))
         .map(caller -> toPerson(user, caller.name(), caller.capacities(), caller.framework()));
   }

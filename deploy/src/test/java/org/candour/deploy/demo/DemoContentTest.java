@@ -74,7 +74,8 @@ class DemoContentTest {
     packs = demo.packs;
     publications = demo.publications;
     publicPage = demo.publicPage;
-    new DemoHistory(demo.provisioner, casework, demo.seeder).seed();
+    DemoUser.partnerships(DemoUser.everyone())
+        .forEach(new DemoHistory(demo.provisioner, casework, demo.seeder)::seed);
     assertEquals(List.of(), demo.seeder.addLearning());
     queries = new QueryRunner(demo.installation.store(), demo.cache, demo.clock);
     generator =

@@ -265,7 +265,14 @@ class PeriodReportTest {
 
   @Test
   void the_demo_has_one_being_written_and_one_awaiting_approval() {
-    new DemoReports(casework, fixture.attachments).seed();
+    DemoUser.partnerships(DemoUser.everyone())
+        .forEach(
+            new DemoReports(
+                    casework.matters(),
+                    casework.periodReports(),
+                    casework::now,
+                    fixture.attachments)
+                ::seed);
 
     assertThat(view(MK, new ReportKey(ANNUAL, "2025-04")).gaps().toString())
         .contains("Waiting for Imran Qureshi");

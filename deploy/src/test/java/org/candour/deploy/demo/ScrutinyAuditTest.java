@@ -90,7 +90,14 @@ class ScrutinyAuditTest {
     demo = DemoFixture.copyOfAll();
     casework = demo.casework;
     attachments = demo.attachments;
-    new DemoScrutiny(casework).seed();
+    DemoUser.partnerships(DemoUser.everyone())
+        .forEach(
+            new DemoScrutiny(
+                    casework.scrutinyAudits(),
+                    casework.cases(),
+                    casework.partnerships(),
+                    casework::now)
+                ::seed);
     audits = casework.scrutinyAudits();
   }
 

@@ -17,10 +17,6 @@ public record Threshold(int part, int whole, boolean more) {
     return new Threshold(part, whole, false);
   }
 
-  public static Threshold moreThan(int part, int whole) {
-    return new Threshold(part, whole, true);
-  }
-
   /** Creates a threshold of at least an absolute number. */
   public static Threshold number(int number) {
     return new Threshold(number, 0, false);

@@ -26,14 +26,6 @@ public record AccessDecision(boolean open, List<AccessReason> accessReasons) {
   }
 
   /**
-   * Returns whether access comes from a partnership-wide post rather than from taking part in the
-   * case.
-   */
-  public boolean byOffice() {
-    return accessReasons.stream().anyMatch(AccessReason::office);
-  }
-
-  /**
    * A reason for access.
    *
    * @param message its description, which names no person

@@ -87,7 +87,8 @@ class FilledSeatShareTest {
   @Nested
   class More_than_half_of_the_whole_body {
     private final Quorum quorum =
-        new ShareOfFilled(Threshold.moreThan(1, 2), SeatClass.every(), RemoteAttendanceRule.COUNTS);
+        new ShareOfFilled(
+            new Threshold(1, 2, true), SeatClass.every(), RemoteAttendanceRule.COUNTS);
 
     @Test
     void is_not_exactly_half() {

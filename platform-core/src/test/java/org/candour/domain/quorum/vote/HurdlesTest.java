@@ -39,7 +39,7 @@ class HurdlesTest {
         among,
         List.of(
             new Hurdle(Threshold.atLeast(2, 3), SeatClass.every(), true),
-            new Hurdle(Threshold.moreThan(1, 2), SeatClass.every(), false)));
+            new Hurdle(new Threshold(1, 2, true), SeatClass.every(), false)));
   }
 
   private final Voting voting = among(Among.ELECTORATE);

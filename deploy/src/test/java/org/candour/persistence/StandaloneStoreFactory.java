@@ -2,7 +2,7 @@ package org.candour.persistence;
 
 import org.candour.persistence.jpa.JdbcUrl;
 
-/** Opens the store outside the server, for tests, benchmarks and commands. */
+/** Opens the store outside the server, for tests and benchmarks. */
 public final class StandaloneStoreFactory {
   private StandaloneStoreFactory() {}
 
