@@ -51,9 +51,9 @@ public class RateLimiter {
    * @param refillInterval the time it takes to refill one token
    */
   private record Bucket(String name, int capacity, Duration refillInterval) {
-    static Bucket of(RateLimit limit, String who, int times) {
+    static Bucket of(RateLimit limit, String client, int times) {
       return new Bucket(
-          limit + " " + who, limit.burst() * times, limit.refillInterval().dividedBy(times));
+          limit + " " + client, limit.burst() * times, limit.refillInterval().dividedBy(times));
     }
 
     /** Hashes the name, so that the database does not reveal who requested what, or from where. */

@@ -111,11 +111,11 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
   }
 
   private void rejectDuplicateVersion(
-      PartnershipId partnership, String query, String what, int version) {
+      PartnershipId partnership, String query, String kind, int version) {
     Map<String, Object> key = Map.of("p", partnership.value(), "version", version);
     if (rows.list(query, Long.class, key).get(0) > 0) {
       throw new IllegalArgumentException(
-          what + " version " + version + " of " + partnership + " is already stored");
+          kind + " version " + version + " of " + partnership + " is already stored");
     }
   }
 }

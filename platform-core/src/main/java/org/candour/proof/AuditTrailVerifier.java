@@ -105,9 +105,10 @@ public final class AuditTrailVerifier {
     if (refusals > 0) {
       found.add(
           VerificationText.count(refusals, "entry")
-              + (refusals == 1
-                  ? " is a refusal, in a chain of its own."
-                  : " are refusals, in a chain of their own."));
+              + VerificationText.choose(
+                  refusals,
+                  " is a refusal, in a chain of its own.",
+                  " are refusals, in a chain of their own."));
     }
     heads
         .newest()
@@ -129,7 +130,7 @@ public final class AuditTrailVerifier {
     if (unsigned > 0) {
       notes.add(
           VerificationText.count(unsigned, "entry")
-              + (unsigned == 1 ? " is" : " are")
+              + VerificationText.choose(unsigned, " is", " are")
               + " not yet covered by a signed head.");
     }
     if (!headStore.isAvailable()) {
@@ -258,7 +259,7 @@ public final class AuditTrailVerifier {
                 "it is gone; "
                     + VerificationText.count(leaf.sequence(), "entry")
                     + " of it "
-                    + (leaf.sequence() == 1 ? "was" : "were")
+                    + VerificationText.choose(leaf.sequence(), "was", "were")
                     + " signed."));
       }
     }

@@ -55,9 +55,9 @@ public final class ExportVerifier {
     return new VerificationReport(title(), found, violations, notes);
   }
 
-  private void runStep(Runnable what) {
+  private void runStep(Runnable check) {
     try {
-      what.run();
+      check.run();
     } catch (IllegalArgumentException | DateTimeException e) {
       addViolation(
           IntegrityViolation.Kind.FILE,
@@ -176,7 +176,7 @@ public final class ExportVerifier {
   }
 
   /** Reports a violation if the reader supplied trusted keys and this is not one of them. */
-  private void checkKeyTrusted(String key, String what) {
+  private void checkKeyTrusted(String key, String subject) {
     boolean untrusted =
         headStore
             .keys()
@@ -185,7 +185,7 @@ public final class ExportVerifier {
     if (untrusted) {
       addViolation(
           IntegrityViolation.Kind.SIGNATURE,
-          what,
+          subject,
           0,
           "it is signed by key " + key + ", which is not one of your trusted keys.");
     }
@@ -281,7 +281,7 @@ public final class ExportVerifier {
     if (violations.isEmpty()) {
       found(
           VerificationText.count(leaves.size(), "Merkle path")
-              + (leaves.size() == 1 ? " leads" : " lead")
+              + VerificationText.choose(leaves.size(), " leads", " lead")
               + " to the root that was signed.");
     }
   }
@@ -295,11 +295,7 @@ public final class ExportVerifier {
     if (violations.isEmpty()) {
       found(
           VerificationText.count(texts, "published text")
-              + (texts == 1 ? " is" : " are")
-              + " the one"
-              + (texts == 1 ? "" : "s")
-              + " that "
-              + (texts == 1 ? "was" : "were")
+              + VerificationText.choose(texts, " is the one that was", " are the ones that were")
               + " signed: "
               + leaves.keySet().stream()
                   .filter(k -> !k.startsWith("journal"))

@@ -76,7 +76,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
             + " is unbroken and ends as signed; "
             + VerificationText.count(check.values(), "personal value")
             + " fit"
-            + (check.values() == 1 ? "s" : "")
+            + VerificationText.choose(check.values(), "s", "")
             + " what was committed to, "
             + VerificationText.count(check.erased(), "value")
             + " erased with a record of who and why.");
@@ -84,18 +84,18 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     if (withheld > 0) {
       export.addNote(
           VerificationText.count(withheld, "entry")
-              + (withheld == 1 ? " is" : " are")
+              + VerificationText.choose(withheld, " is", " are")
               + " given by hash only: the exporting user was not allowed to see "
-              + (withheld == 1 ? "it" : "them")
+              + VerificationText.choose(withheld, "it", "them")
               + ", or the decision does not depend on "
-              + (withheld == 1 ? "it" : "them")
+              + VerificationText.choose(withheld, "it", "them")
               + ".");
     }
     if (check.unsigned() > 0) {
       export.addNote(
           VerificationText.count(check.unsigned(), "entry")
               + " at the end came after the signed head and "
-              + (check.unsigned() == 1 ? "is" : "are")
+              + VerificationText.choose(check.unsigned(), "is", "are")
               + " not covered by it.");
     }
   }
@@ -140,7 +140,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
       export.found(
           VerificationText.count(lines.size(), "entry")
               + " of a body's journal, on which decisions depend, "
-              + (lines.size() == 1 ? "is" : "are")
+              + VerificationText.choose(lines.size(), "is", "are")
               + " as signed.");
     }
   }
@@ -216,13 +216,13 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
       return;
     }
     List<String> withoutArrival = new ArrayList<>();
-    Set<String> came = arrived(sitting.text("meeting"), bodyEntry.get());
+    Set<String> arrived = arrived(sitting.text("meeting"), bodyEntry.get());
     sitting
         .field("present")
         .items()
         .forEach(
             node -> {
-              if (!came.contains(node.text("person"))) {
+              if (!arrived.contains(node.text("person"))) {
                 withoutArrival.add(node.text("shownAs"));
               }
             });
@@ -255,18 +255,18 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
   }
 
   private Set<String> arrived(String meeting, AuditEntryRow last) {
-    Set<String> came = new HashSet<>();
+    Set<String> arrived = new HashSet<>();
     for (AuditEntryRow row : bodyRows()) {
       if (row.subject().equals(last.subject()) && row.sequence() <= last.sequence()) {
         row.content()
             .flatMap(ExportedJournalsVerifier::read)
             .map(ParsedEntry::event)
-            .filter(what -> what.text("kind").equals("arrived"))
-            .filter(what -> what.text("meeting").equals(meeting))
-            .ifPresent(what -> came.add(what.text("person")));
+            .filter(event -> event.text("kind").equals("arrived"))
+            .filter(event -> event.text("meeting").equals(meeting))
+            .ifPresent(event -> arrived.add(event.text("person")));
       }
     }
-    return came;
+    return arrived;
   }
 
   /** Checks that the proof of a decision contains that decision. */

@@ -220,7 +220,7 @@ final class JournalVerifier {
                 + last.leaf().sequence()
                 + ": the last "
                 + VerificationText.count(gone, "entry")
-                + (gone == 1 ? " was" : " were")
+                + VerificationText.choose(gone, " was", " were")
                 + " cut off."));
   }
 

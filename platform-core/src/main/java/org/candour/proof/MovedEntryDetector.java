@@ -49,16 +49,14 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
       if (row.hashMatches(partnership, from)) {
         boolean swapped =
             row(from).map(other -> other.hashMatches(partnership, row.sequence())).orElse(false);
-        return Optional.of(
-            asMoved(
-                violation,
-                swapped
-                    ? "it and entry " + from + " were swapped."
-                    : "this entry was written as entry "
-                        + from
-                        + (from < row.sequence()
-                            ? ": an entry was inserted before it."
-                            : ": an entry before it was removed.")));
+        if (swapped) {
+          return Optional.of(asMoved(violation, "it and entry " + from + " were swapped."));
+        }
+        String cause =
+            from < row.sequence()
+                ? ": an entry was inserted before it."
+                : ": an entry before it was removed.";
+        return Optional.of(asMoved(violation, "this entry was written as entry " + from + cause));
       }
     }
     return Optional.empty();

@@ -20,14 +20,14 @@ record RestoreEntry(Instant backup, long kept, long lost, String hash) {
 
   /** Reads an entry, if it records a restore. */
   static Optional<RestoreEntry> of(ParsedEntry parsedEntry) {
-    MinimalJsonParser.Node what = parsedEntry.event();
+    MinimalJsonParser.Node event = parsedEntry.event();
     return parsedEntry.kind().equals(KIND)
         ? Optional.of(
             new RestoreEntry(
-                Instant.parse(what.text("backup")),
-                Long.parseLong(what.text("kept")),
-                Long.parseLong(what.text("lost")),
-                what.text("hash")))
+                Instant.parse(event.text("backup")),
+                Long.parseLong(event.text("kept")),
+                Long.parseLong(event.text("lost")),
+                event.text("hash")))
         : Optional.empty();
   }
 

@@ -18,11 +18,17 @@ final class VerificationText {
   }
 
   static String count(long number, String singular) {
-    return number == 1
-        ? "1 " + singular
-        : String.format(Locale.UK, "%,d ", number)
-            + (singular.endsWith("y")
-                ? singular.substring(0, singular.length() - 1) + "ies"
-                : singular + "s");
+    if (number == 1) {
+      return "1 " + singular;
+    }
+    return String.format(Locale.UK, "%,d ", number)
+        + (singular.endsWith("y")
+            ? singular.substring(0, singular.length() - 1) + "ies"
+            : singular + "s");
+  }
+
+  /** Returns the form that agrees with the number, such as "is" or "are". */
+  static String choose(long number, String singular, String plural) {
+    return number == 1 ? singular : plural;
   }
 }

@@ -56,7 +56,7 @@ public record DatabaseServer(
 
   CloseableStore openStore(int connections) {
     String counted = database() + "?queryInterceptors=" + StatementRecorder.class.getName();
-    return StandaloneStoreFactory.open(counted, RUNTIME, RUNTIME_PASSWORD, connections);
+    return TestStoreFactory.open(counted, RUNTIME, RUNTIME_PASSWORD, connections);
   }
 
   public Connection asOwner() throws SQLException {

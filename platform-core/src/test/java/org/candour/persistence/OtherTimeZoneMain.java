@@ -47,7 +47,7 @@ final class OtherTimeZoneMain {
     PartnershipId partnership = new PartnershipId(args[1]);
     LocalDate day = LocalDate.parse(args[2]);
     try (CloseableStore store =
-        StandaloneStoreFactory.open(
+        TestStoreFactory.open(
             args[0], DatabaseServer.RUNTIME, DatabaseServer.RUNTIME_PASSWORD, 1)) {
       for (int i = 3; i < args.length; i += 2) {
         String subject = args[i];

@@ -157,8 +157,7 @@ final class DemoHistoryTables {
             .filter(day -> !chance(percent("undone actions")));
     Optional<LocalDate> checked =
         done.map(day -> day.plusMonths(MONTHS_TO_CHECK)).filter(today::isAfter);
-    String effect =
-        chance(percent("unchanged")) ? "Unchanged" : chance(12) ? "Too early" : "Improved";
+    String effect = randomEffect();
     plan.add(
         List.of(
             review.reference(),
@@ -201,5 +200,12 @@ final class DemoHistoryTables {
             .toList();
     return new TableFile(
         List.of(new Sheet(name, false, rows, Set.of(), false, List.of())), 0, List.of());
+  }
+
+  private String randomEffect() {
+    if (chance(percent("unchanged"))) {
+      return "Unchanged";
+    }
+    return chance(12) ? "Too early" : "Improved";
   }
 }

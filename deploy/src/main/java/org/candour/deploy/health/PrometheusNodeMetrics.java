@@ -175,7 +175,7 @@ public class PrometheusNodeMetrics {
   }
 
   private static void each(Map<String, Long> totals, GaugeWithCallback.Callback callback) {
-    totals.forEach((what, total) -> callback.call(total, what));
+    totals.forEach((label, total) -> callback.call(total, label));
   }
 
   private void registerNodeGauges() {

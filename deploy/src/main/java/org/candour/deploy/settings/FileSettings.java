@@ -79,10 +79,12 @@ public record FileSettings(Path key, Map<String, String> others) {
   }
 
   private static Optional<String> matching(
-      LauncherSettings settings, String name, String pattern, String what) throws StartupException {
+      LauncherSettings settings, String name, String pattern, String expected)
+      throws StartupException {
     Optional<String> value = settings.find(name);
     if (value.filter(text -> !text.matches(pattern)).isPresent()) {
-      throw new StartupException(name + " must be " + what + ". It is \"" + value.get() + "\".");
+      throw new StartupException(
+          name + " must be " + expected + ". It is \"" + value.get() + "\".");
     }
     return value;
   }

@@ -48,9 +48,9 @@ record KeyFileValidator(Path file) {
     return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
   }
 
-  private StartupException damaged(String what, Exception why) {
+  private StartupException damaged(String part, Exception cause) {
     return new StartupException(
-        "The key " + what + " is damaged: " + file + ". Restore it from your copy and start again.",
-        why);
+        "The key " + part + " is damaged: " + file + ". Restore it from your copy and start again.",
+        cause);
   }
 }

@@ -71,22 +71,22 @@ public final class LauncherSettings {
   }
 
   /** Reads an integer within the given inclusive bounds. */
-  public int number(String name, int otherwise, int least, int maximum) throws StartupException {
-    return number(name, "number", otherwise, least, maximum);
+  public int number(String name, int otherwise, int minimum, int maximum) throws StartupException {
+    return number(name, "number", otherwise, minimum, maximum);
   }
 
-  private int number(String name, String what, int otherwise, int least, int maximum)
+  private int number(String name, String expected, int otherwise, int minimum, int maximum)
       throws StartupException {
     String value = find(name).orElse(Integer.toString(otherwise));
     if (!value.matches("[0-9]{1,5}")
-        || Integer.parseInt(value) < least
+        || Integer.parseInt(value) < minimum
         || Integer.parseInt(value) > maximum) {
       throw new StartupException(
           name
               + " must be a "
-              + what
+              + expected
               + " from "
-              + least
+              + minimum
               + " to "
               + maximum
               + ". It is \""

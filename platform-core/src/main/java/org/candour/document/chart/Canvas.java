@@ -68,7 +68,10 @@ final class Canvas {
   /** Returns the width of a column that fits the labels, up to a maximum. */
   double labelWidth(Stream<String> labels, double maximum) {
     double longest = labels.mapToDouble(this::widthOf).max().orElse(0);
-    return longest == 0 ? 0 : Math.min(narrow ? 38 : maximum, longest + 3);
+    if (longest == 0) {
+      return 0;
+    }
+    return Math.min(narrow ? 38 : maximum, longest + 3);
   }
 
   double widthOf(String text) {

@@ -84,7 +84,11 @@ final class FinalDocx {
       XMLEvent event = reader.nextEvent();
       String element = wordElement(event);
       if (removedDepth > 0 || REMOVED.contains(element)) {
-        removedDepth += event.isStartElement() ? 1 : event.isEndElement() ? -1 : 0;
+        if (event.isStartElement()) {
+          removedDepth++;
+        } else if (event.isEndElement()) {
+          removedDepth--;
+        }
       } else if (event.isStartDocument()) {
         writer.add(events.createStartDocument("UTF-8"));
       } else if (!UNWRAPPED.contains(element)) {
@@ -97,10 +101,11 @@ final class FinalDocx {
   }
 
   private static String wordElement(XMLEvent event) {
+    if (!event.isStartElement() && !event.isEndElement()) {
+      return "";
+    }
     QName name =
-        event.isStartElement()
-            ? event.asStartElement().getName()
-            : event.isEndElement() ? event.asEndElement().getName() : new QName("");
+        event.isStartElement() ? event.asStartElement().getName() : event.asEndElement().getName();
     return name.getNamespaceURI().contains("wordprocessingml") ? name.getLocalPart() : "";
   }
 

@@ -162,10 +162,12 @@ final class PdfTextReader {
       case "Alt", "ActualText" -> TextLocation.ALT_TEXT;
       case "Outlines", "Dests" -> TextLocation.BOOKMARK;
       case "AcroForm" -> TextLocation.FORM_FIELD;
-      default ->
-          owner.containsKey(COSName.FT)
-              ? TextLocation.FORM_FIELD
-              : owner.containsKey(COSName.RECT) ? TextLocation.ANNOTATION : inherited;
+      default -> {
+        if (owner.containsKey(COSName.FT)) {
+          yield TextLocation.FORM_FIELD;
+        }
+        yield owner.containsKey(COSName.RECT) ? TextLocation.ANNOTATION : inherited;
+      }
     };
   }
 

@@ -21,16 +21,16 @@ public enum UncheckedKind {
       "whole file, which is damaged, too large or in a format that cannot be searched",
       "whole files, which are damaged, too large or in a format that cannot be searched");
 
-  private final String one;
-  private final String several;
+  private final String singular;
+  private final String plural;
 
-  UncheckedKind(String one, String several) {
-    this.one = one;
-    this.several = several;
+  UncheckedKind(String singular, String plural) {
+    this.singular = singular;
+    this.plural = plural;
   }
 
   /** Returns text such as "3 pictures". */
   public String describe(int count) {
-    return count + " " + (count == 1 ? one : several);
+    return count + " " + (count == 1 ? singular : plural);
   }
 }

@@ -148,11 +148,11 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
     return out.toString();
   }
 
-  private String warning(List<Passage> passages, String what) {
+  private String warning(List<Passage> passages, String subject) {
     return passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(scripts::canPrint)
         ? ""
         : "<p><strong>Some names or words here are in letters that cannot be printed. Read "
-            + what
+            + subject
             + " on its page.</strong></p>";
   }
 

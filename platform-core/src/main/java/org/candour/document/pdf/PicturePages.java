@@ -161,9 +161,11 @@ final class PicturePages {
   private static List<Directory> tags(byte[] file, FileMagic format) {
     try {
       byte[] tiff =
-          format == FileMagic.JPEG
-              ? exifOfJpeg(file)
-              : format == FileMagic.PNG ? exifOfPng(file) : file;
+          switch (format) {
+            case JPEG -> exifOfJpeg(file);
+            case PNG -> exifOfPng(file);
+            default -> file;
+          };
       CompoundDirectory all =
           (CompoundDirectory) new TIFFReader().read(new ByteArrayImageInputStream(tiff));
       List<Directory> each = new ArrayList<>();

@@ -61,8 +61,8 @@ public record PrintSize(long rows, long cells, long characters, long longestBloc
         : Optional.empty();
   }
 
-  private static Optional<String> exceeds(String what, long size, int limit) {
-    return Optional.of(String.format(Locale.UK, what + ", and the limit is %,d.", size, limit));
+  private static Optional<String> exceeds(String format, long size, int limit) {
+    return Optional.of(String.format(Locale.UK, format + ", and the limit is %,d.", size, limit));
   }
 
   /** The relative time and memory that layout takes. */

@@ -219,8 +219,8 @@ final class DocxText {
     if (run.hidden) {
       return;
     }
-    String fill =
-        !run.fill.isEmpty() ? run.fill : !paragraphFill.isEmpty() ? paragraphFill : cellFill;
+    String inheritedFill = paragraphFill.isEmpty() ? cellFill : paragraphFill;
+    String fill = run.fill.isEmpty() ? inheritedFill : run.fill;
     // a style or a shape may supply a background that is not known here
     boolean onPaper =
         fill.isEmpty() && paragraphStyle.isEmpty() && !text.inTable() && textBoxDepth == 0;

@@ -23,7 +23,11 @@ final class Xml {
   static void skip(XMLStreamReader xml) throws XMLStreamException {
     for (int depth = 1; depth > 0; ) {
       xml.next();
-      depth += xml.isStartElement() ? 1 : xml.isEndElement() ? -1 : 0;
+      if (xml.isStartElement()) {
+        depth++;
+      } else if (xml.isEndElement()) {
+        depth--;
+      }
     }
   }
 }

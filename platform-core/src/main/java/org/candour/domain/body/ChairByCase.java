@@ -34,21 +34,22 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
     Set<String> possible = possiblePosts(facts);
     String names = Sentence.or(possible.stream().map(register::postName).toList());
     String why = Sentence.and(reasons(facts));
-    return possible.size() == 1
-        ? new Chair(
-            Chair.State.SET,
-            possible,
-            Optional.empty(),
-            "The chair for this case is the " + names + sinceClause(why))
-        : new Chair(
-            Chair.State.NOT_KNOWN,
-            possible,
-            Optional.empty(),
-            "The chair depends on information that has not been recorded: "
-                + why
-                + ". It will be the "
-                + names
-                + ".");
+    if (possible.size() == 1) {
+      return new Chair(
+          Chair.State.SET,
+          possible,
+          Optional.empty(),
+          "The chair for this case is the " + names + sinceClause(why));
+    }
+    return new Chair(
+        Chair.State.NOT_KNOWN,
+        possible,
+        Optional.empty(),
+        "The chair depends on information that has not been recorded: "
+            + why
+            + ". It will be the "
+            + names
+            + ".");
   }
 
   private static String sinceClause(String why) {

@@ -15,11 +15,19 @@ public enum Answer {
 
   /** Returns the negation. Unknown stays unknown. */
   public Answer not() {
-    return this == YES ? NO : this == NO ? YES : NOT_KNOWN;
+    return switch (this) {
+      case YES -> NO;
+      case NO -> YES;
+      case NOT_KNOWN -> NOT_KNOWN;
+    };
   }
 
   /** Returns the lower-case text, for use in a sentence. */
   public String displayText() {
-    return this == YES ? "yes" : this == NO ? "no" : "not known";
+    return switch (this) {
+      case YES -> "yes";
+      case NO -> "no";
+      case NOT_KNOWN -> "not known";
+    };
   }
 }

@@ -256,9 +256,9 @@ public sealed interface Criterion {
     /** Always names the fact and its values, preceded by the custom label if there is one. */
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      String asks = vocabulary.describeCondition(fact, oneOf);
+      String condition = vocabulary.describeCondition(fact, oneOf);
       return RuleDescription.of(
-          label.startsWith(vocabulary.nameOf(fact)) ? asks : label + " (" + asks + ")");
+          label.startsWith(vocabulary.nameOf(fact)) ? condition : label + " (" + condition + ")");
     }
   }
 
@@ -315,8 +315,9 @@ public sealed interface Criterion {
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
       String bound = other.map(vocabulary::nameOf).orElse(Long.toString(than));
-      String asks = vocabulary.nameOf(fact) + " is " + how.text + " " + bound;
-      return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+      String condition = vocabulary.nameOf(fact) + " is " + how.text + " " + bound;
+      return RuleDescription.of(
+          label.equals(condition) ? condition : label + " (" + condition + ")");
     }
   }
 
@@ -335,7 +336,7 @@ public sealed interface Criterion {
       implements Criterion {
     @Override
     public Finding evaluate(Facts facts) {
-      String message = label.orElseGet(this::asks);
+      String message = label.orElseGet(this::condition);
       // Figures are supplied only for a review in a case, not when a policy is checked.
       if (facts.said(figure.fact()).isEmpty()) {
         return new Finding(message, Answer.NOT_KNOWN, List.of());
@@ -349,7 +350,7 @@ public sealed interface Criterion {
       return new Finding(message, Answer.of(holds), List.of());
     }
 
-    private String asks() {
+    private String condition() {
       String bound = other.map(RecordFigure::displayText).orElseGet(() -> figure.format(than));
       return figure.displayText() + " is " + how.text + " " + bound;
     }
@@ -366,7 +367,8 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return RuleDescription.of(label.map(text -> text + " (" + asks() + ")").orElse(asks()));
+      return RuleDescription.of(
+          label.map(text -> text + " (" + condition() + ")").orElse(condition()));
     }
   }
 
@@ -392,13 +394,19 @@ public sealed interface Criterion {
     }
 
     private Answer answer(PartialDate earlier, PartialDate later) {
-      boolean yes =
+      boolean certain =
           !earlier.last().isAfter(later.first())
               && !earlier.first().isBefore(later.last().minus(count, unit));
-      boolean no =
+      boolean impossible =
           earlier.first().isAfter(later.last())
               || earlier.last().isBefore(later.first().minus(count, unit));
-      return yes ? Answer.YES : no ? Answer.NO : Answer.NOT_KNOWN;
+      if (certain) {
+        return Answer.YES;
+      }
+      if (impossible) {
+        return Answer.NO;
+      }
+      return Answer.NOT_KNOWN;
     }
 
     @Override
@@ -408,7 +416,7 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      String asks =
+      String condition =
           "“"
               + vocabulary.nameOf(fact)
               + "” is no more than "
@@ -416,7 +424,8 @@ public sealed interface Criterion {
               + " before “"
               + vocabulary.nameOf(before)
               + "”";
-      return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+      return RuleDescription.of(
+          label.equals(condition) ? condition : label + " (" + condition + ")");
     }
 
     /** Formats a period, such as "24 months". */

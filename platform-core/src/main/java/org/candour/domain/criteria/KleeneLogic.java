@@ -9,21 +9,35 @@ final class KleeneLogic {
   private KleeneLogic() {}
 
   static Answer all(List<Finding> parts) {
-    return any(parts, Answer.NO)
-        ? Answer.NO
-        : any(parts, Answer.NOT_KNOWN) ? Answer.NOT_KNOWN : Answer.YES;
+    if (any(parts, Answer.NO)) {
+      return Answer.NO;
+    }
+    if (any(parts, Answer.NOT_KNOWN)) {
+      return Answer.NOT_KNOWN;
+    }
+    return Answer.YES;
   }
 
   static Answer any(List<Finding> parts) {
-    return any(parts, Answer.YES)
-        ? Answer.YES
-        : any(parts, Answer.NOT_KNOWN) ? Answer.NOT_KNOWN : Answer.NO;
+    if (any(parts, Answer.YES)) {
+      return Answer.YES;
+    }
+    if (any(parts, Answer.NOT_KNOWN)) {
+      return Answer.NOT_KNOWN;
+    }
+    return Answer.NO;
   }
 
   static Answer atLeast(int n, List<Finding> parts) {
     long yes = parts.stream().filter(finding -> finding.answer() == Answer.YES).count();
     long open = parts.stream().filter(finding -> finding.answer() == Answer.NOT_KNOWN).count();
-    return yes >= n ? Answer.YES : yes + open >= n ? Answer.NOT_KNOWN : Answer.NO;
+    if (yes >= n) {
+      return Answer.YES;
+    }
+    if (yes + open >= n) {
+      return Answer.NOT_KNOWN;
+    }
+    return Answer.NO;
   }
 
   private static boolean any(List<Finding> parts, Answer wanted) {

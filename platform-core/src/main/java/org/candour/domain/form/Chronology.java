@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Plural;
 
 /**
  * Helpers for chronology fields, which list what an agency did and when. Every entry has a date and
@@ -133,10 +134,8 @@ public final class Chronology {
 
   /** Summarises the entries as a count and date range, since the full list could fill pages. */
   static String summary(Value.Rows entries) {
-    String many =
-        entries.rows().size() == 1
-            ? "1 entry"
-            : String.format(Locale.UK, "%,d entries", entries.rows().size());
+    int size = entries.rows().size();
+    String many = String.format(Locale.UK, "%,d %s", size, Plural.choose(size, "entry", "entries"));
     List<String> days =
         entries.rows().stream()
             .filter(entry -> day(entry).isPresent())

@@ -271,9 +271,10 @@ public record Field(
     if (otherValue instanceof Value.Nil) {
       return none.orElse(otherValue.displayText());
     }
-    return otherValue instanceof Value.Rows rows
-        ? kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : displayText(rows)
-        : value.displayText();
+    if (otherValue instanceof Value.Rows rows) {
+      return kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : displayText(rows);
+    }
+    return value.displayText();
   }
 
   private String displayText(Value.Rows rows) {

@@ -35,11 +35,11 @@ public enum FieldKind {
   private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
 
   private final Class<? extends Value> takes;
-  private final String asks;
+  private final String requirement;
 
-  FieldKind(Class<? extends Value> takes, String asks) {
+  FieldKind(Class<? extends Value> takes, String requirement) {
     this.takes = takes;
-    this.asks = asks;
+    this.requirement = requirement;
   }
 
   /**
@@ -131,7 +131,9 @@ public enum FieldKind {
   /** Says what an answer must look like, to follow the question in an error message. */
   public String asks(List<Option> options) {
     return this == CHOICE
-        ? options.stream().map(Option::label).collect(Collectors.joining(", ", asks + ": ", ""))
-        : asks;
+        ? options.stream()
+            .map(Option::label)
+            .collect(Collectors.joining(", ", requirement + ": ", ""))
+        : requirement;
   }
 }

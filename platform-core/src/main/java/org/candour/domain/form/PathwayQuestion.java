@@ -95,26 +95,26 @@ public record PathwayQuestion(
    * each is for.
    */
   public PathwayQuestion in(Facts facts) {
-    return entries(facts)
-        .map(
-            number ->
-                new PathwayQuestion(
-                    field
-                        .upTo(number)
-                        .withHint(
-                            "Add one entry for each of these, in the same order. "
-                                + each.map(fact -> fact.displayText(facts.of(fact.id())))
-                                    .orElse("")),
-                    rule,
-                    onlyFor,
-                    onlyWhen,
-                    mustBe,
-                    each,
-                    unlessAnswered,
-                    prefill,
-                    newlyRequired,
-                    document))
-        .orElse(this);
+    Optional<Integer> number = entries(facts);
+    if (number.isEmpty()) {
+      return this;
+    }
+    String listed = each.map(fact -> fact.displayText(facts.of(fact.id()))).orElse("");
+    Field sized =
+        field
+            .upTo(number.get())
+            .withHint("Add one entry for each of these, in the same order. " + listed);
+    return new PathwayQuestion(
+        sized,
+        rule,
+        onlyFor,
+        onlyWhen,
+        mustBe,
+        each,
+        unlessAnswered,
+        prefill,
+        newlyRequired,
+        document);
   }
 
   /** Whether a missing answer from a client of an older API version is a gap, not a refusal. */
@@ -250,8 +250,12 @@ public record PathwayQuestion(
   }
 
   private static String code(Value value) {
-    return value instanceof Value.YesNo yesNo
-        ? yesNo.yes() ? "yes" : "no"
-        : value instanceof Value.Choice choice ? choice.option() : value.displayText();
+    if (value instanceof Value.YesNo yesNo) {
+      return yesNo.yes() ? "yes" : "no";
+    }
+    if (value instanceof Value.Choice choice) {
+      return choice.option();
+    }
+    return value.displayText();
   }
 }

@@ -104,15 +104,16 @@ public final class Mergers {
     boolean keepsRole =
         contact
             || (version.agencies().containsKey(agency) && !(held.holding() instanceof WorksFor));
-    return until.filter(from::isAfter).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            new Appointment(
-                held.person(),
-                agency,
-                keepsRole ? held.holding() : new WorksFor(agency),
-                from,
-                until,
-                held.left().filter(moment -> until.equals(held.until()))));
+    if (until.filter(from::isAfter).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Appointment(
+            held.person(),
+            agency,
+            keepsRole ? held.holding() : new WorksFor(agency),
+            from,
+            until,
+            held.left().filter(moment -> until.equals(held.until()))));
   }
 }

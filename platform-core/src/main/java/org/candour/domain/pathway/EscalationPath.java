@@ -30,7 +30,7 @@ public record EscalationPath(
 
   /** Everyone who may hear a disagreement, at any stage and in any case. */
   public Stream<Owner> owners() {
-    return levels.stream().flatMap(rung -> rung.routes().stream()).map(Route::owner);
+    return levels.stream().flatMap(level -> level.routes().stream()).map(Route::owner);
   }
 
   /**
@@ -41,10 +41,10 @@ public record EscalationPath(
    */
   public Optional<ReachedLevel> from(int number, Facts facts) {
     for (int i = number; i <= levels.size(); i++) {
-      EscalationLevel rung = levels.get(i - 1);
-      Answer isFor = rung.appliesTo(facts);
+      EscalationLevel level = levels.get(i - 1);
+      Answer isFor = level.appliesTo(facts);
       if (isFor != Answer.NO) {
-        return Optional.of(new ReachedLevel(i, rung, rung.owner(facts)));
+        return Optional.of(new ReachedLevel(i, level, level.owner(facts)));
       }
     }
     return Optional.empty();

@@ -64,11 +64,11 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
       if (tells.isEmpty()) {
         return RuleDescription.of(when);
       }
-      String who = Sentence.and(tells.stream().map(Owner::displayText).toList());
+      String recipients = Sentence.and(tells.stream().map(Owner::displayText).toList());
       return RuleDescription.of(
           when
               + "; then "
-              + who
+              + recipients
               + (ofThatAgency ? ", if they belong to the agency responsible," : "")
               + Plural.choose(tells.size(), " is also notified", " are also notified"));
     }

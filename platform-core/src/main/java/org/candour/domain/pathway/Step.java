@@ -332,7 +332,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         Owner owner,
         List<PathwayQuestion> questions,
         List<DecisionOption> options,
-        Optional<String> ladder,
+        Optional<String> escalationPath,
         boolean recommends) {
       this(
           id,
@@ -343,7 +343,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           owner,
           questions,
           options,
-          ladder,
+          escalationPath,
           recommends,
           Optional.empty(),
           Optional.empty(),
@@ -402,11 +402,13 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
     /** Returns the outcome implied by no response, or empty if the review waits. */
     public Optional<EndorsementOutcome> silent() {
-      return silence == NoResponseRule.AGREES
-          ? first(EndorsementOutcome.Effect.PASSES)
-          : silence == NoResponseRule.REFUSES
-              ? first(EndorsementOutcome.Effect.RETURNS)
-              : Optional.empty();
+      if (silence == NoResponseRule.AGREES) {
+        return first(EndorsementOutcome.Effect.PASSES);
+      }
+      if (silence == NoResponseRule.REFUSES) {
+        return first(EndorsementOutcome.Effect.RETURNS);
+      }
+      return Optional.empty();
     }
 
     private Optional<EndorsementOutcome> first(EndorsementOutcome.Effect effect) {

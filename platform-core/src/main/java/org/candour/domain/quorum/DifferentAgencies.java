@@ -48,7 +48,7 @@ public record DifferentAgencies(int count, Optional<QuorumParty> among, RemoteAt
             "a representative from "
                 + (count - here)
                 + " more "
-                + (count - here == 1 ? "agency" : "agencies")
+                + Plural.choose(count - here, "agency", "agencies")
                 + kind(),
             false);
     return QuorumVerdict.of(List.of(need), counted.notCounted());

@@ -40,13 +40,14 @@ public record QuorumVerdict(
    * whatever the quorum.
    */
   public QuorumVerdict withNoMembersPresent() {
-    return allows()
-        ? new QuorumVerdict(
-            State.NOT_QUORATE,
-            "No members are recorded as present. " + message,
-            state == State.NOT_SET ? List.of() : needs, // a recommendation is not a requirement
-            notCounted)
-        : this;
+    if (allows()) {
+      return new QuorumVerdict(
+          State.NOT_QUORATE,
+          "No members are recorded as present. " + message,
+          state == State.NOT_SET ? List.of() : needs, // a recommendation is not a requirement
+          notCounted);
+    }
+    return this;
   }
 
   static QuorumVerdict of(List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
@@ -76,7 +77,7 @@ public record QuorumVerdict(
   private static String headline(List<QuorumRequirement> needs) {
     long asked = needs.stream().filter(QuorumRequirement::representative).count();
     long here = needs.stream().filter(n -> n.representative() && n.met()).count();
-    String noun = asked == 1 ? " representative " : " representatives ";
+    String noun = Plural.choose(asked, " representative ", " representatives ");
     return asked == 0
         ? ""
         : ": "

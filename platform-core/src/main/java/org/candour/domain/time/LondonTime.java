@@ -98,9 +98,10 @@ public final class LondonTime {
   }
 
   private static String minutes(LocalTime time) {
-    return time.getMinute() == 0
-        ? ""
-        : (time.getMinute() < TWO_DIGITS ? ":0" : ":") + time.getMinute();
+    if (time.getMinute() == 0) {
+      return "";
+    }
+    return (time.getMinute() < TWO_DIGITS ? ":0" : ":") + time.getMinute();
   }
 
   private static String ambiguousHourSuffix(LocalDateTime local, Instant instant) {

@@ -36,8 +36,10 @@ public final class TimeOfDayParser {
     if (minute > 59 || (half == null ? hour > 23 : hour < 1 || hour > 12)) {
       return Optional.empty();
     }
-    return Optional.of(
-        LocalTime.of(half == null ? hour : hour % 12 + ("pm".equals(half) ? 12 : 0), minute));
+    if (half != null) {
+      hour = hour % 12 + (half.equals("pm") ? 12 : 0);
+    }
+    return Optional.of(LocalTime.of(hour, minute));
   }
 
   private static String normalise(String time) {

@@ -228,13 +228,14 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     if (owner instanceof Owner.OfBody ofBody) {
       return body(ofBody.body(), concern);
     }
-    return owner instanceof Owner.ChairOf chairOf
-        ? Stream.concat(
-            chair(chairOf, concern),
-            concern.by() == InvolvementKind.MORE_TIME
-                ? Stream.empty()
-                : body(chairOf.body(), concern))
-        : Stream.empty();
+    if (owner instanceof Owner.ChairOf chairOf) {
+      return Stream.concat(
+          chair(chairOf, concern),
+          concern.by() == InvolvementKind.MORE_TIME
+              ? Stream.empty()
+              : body(chairOf.body(), concern));
+    }
+    return Stream.empty();
   }
 
   private static Party post(String post, Involvement concern) {

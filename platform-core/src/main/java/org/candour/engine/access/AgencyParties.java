@@ -75,9 +75,13 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
   }
 
   private static Stream<String> body(Owner owner) {
-    return owner instanceof Owner.OfBody ofBody
-        ? Stream.of(ofBody.body())
-        : owner instanceof Owner.ChairOf chairOf ? Stream.of(chairOf.body()) : Stream.empty();
+    if (owner instanceof Owner.OfBody ofBody) {
+      return Stream.of(ofBody.body());
+    }
+    if (owner instanceof Owner.ChairOf chairOf) {
+      return Stream.of(chairOf.body());
+    }
+    return Stream.empty();
   }
 
   /**

@@ -364,9 +364,9 @@ final class EntryFilter {
   }
 
   private JournalEntry redacted(JournalEntry entry) {
-    Verdict bare = new Verdict(entry.effective(), List.of(), Map.of());
+    Verdict withoutFlags = new Verdict(entry.effective(), List.of(), Map.of());
     return new JournalEntry(
-        entry.subject(), entry.sequence(), entry.metadata(), redacted(entry.event()), bare);
+        entry.subject(), entry.sequence(), entry.metadata(), redacted(entry.event()), withoutFlags);
   }
 
   private JournalEvent redacted(JournalEvent event) {

@@ -101,8 +101,8 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
                         || sharesAddress(member, other));
   }
 
-  private static boolean sharesAddress(FamilyMember one, FamilyMember other) {
-    String first = one.address().map(SearchNormaliser::of).orElse("");
+  private static boolean sharesAddress(FamilyMember member, FamilyMember other) {
+    String first = member.address().map(SearchNormaliser::of).orElse("");
     String second = other.address().map(SearchNormaliser::of).orElse("");
     return !first.isEmpty()
         && !second.isEmpty()

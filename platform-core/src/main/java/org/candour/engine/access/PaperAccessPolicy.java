@@ -72,7 +72,7 @@ public record PaperAccessPolicy(
     }
     return applicable.isEmpty()
         ? List.of(notInAudience(paper))
-        : applicable.stream().map(access -> wrongStage(paper, access)).distinct().toList();
+        : applicable.stream().map(access -> notAtThisStage(paper, access)).distinct().toList();
   }
 
   /** The owner alone cannot tell, because which agencies are involved depends on the review. */
@@ -107,20 +107,20 @@ public record PaperAccessPolicy(
   }
 
   private static Reason notInAudience(Paper paper) {
-    List<String> who =
+    List<String> readers =
         paper.seenBy().stream().map(access -> access.owner().displayText()).distinct().toList();
     return Reason.authority(
             "“"
                 + paper.name()
                 + "” can only be read by "
-                + Sentence.and(who)
+                + Sentence.and(readers)
                 + ". "
                 + paper.rule().text())
         .withRule(paper.rule())
         .withRemedy("Ask the business unit if you need to see it.");
   }
 
-  private Reason wrongStage(Paper paper, Paper.Access access) {
+  private Reason notAtThisStage(Paper paper, Paper.Access access) {
     List<String> conditions = new ArrayList<>();
     access
         .after()

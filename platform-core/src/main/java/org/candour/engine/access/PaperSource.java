@@ -53,9 +53,13 @@ public record PaperSource(
     if (event instanceof DisagreementSettled settled) {
       return Optional.of(settled.review());
     }
-    return event instanceof EndorsementGiven given
-        ? Optional.of(given.review())
-        : event instanceof ReviewOpened opened ? Optional.of(opened.review()) : Optional.empty();
+    if (event instanceof EndorsementGiven given) {
+      return Optional.of(given.review());
+    }
+    if (event instanceof ReviewOpened opened) {
+      return Optional.of(opened.review());
+    }
+    return Optional.empty();
   }
 
   static Optional<String> stepOf(JournalEvent event) {
@@ -68,9 +72,13 @@ public record PaperSource(
     if (event instanceof DisagreementSettled settled) {
       return Optional.of(settled.step());
     }
-    return event instanceof EndorsementGiven given
-        ? Optional.of(given.step())
-        : event instanceof ReviewOpened ? Optional.of(Paper.REFERRAL) : Optional.empty();
+    if (event instanceof EndorsementGiven given) {
+      return Optional.of(given.step());
+    }
+    if (event instanceof ReviewOpened) {
+      return Optional.of(Paper.REFERRAL);
+    }
+    return Optional.empty();
   }
 
   /** Returns the step's label for the chosen answer, option or outcome. */
@@ -81,13 +89,7 @@ public record PaperSource(
           .map(Option::label);
     }
     if (step.orElse(null) instanceof Step.Decision decision) {
-      Optional<String> option =
-          event instanceof DecisionMade made
-              ? Optional.of(made.option())
-              : event instanceof DisagreementSettled settled
-                  ? Optional.of(settled.option())
-                  : Optional.empty();
-      return option.flatMap(decision::option).map(DecisionOption::label);
+      return chosenOption(event).flatMap(decision::option).map(DecisionOption::label);
     }
     return event instanceof EndorsementGiven given
             && step.orElse(null) instanceof Step.Endorsement endorsement
@@ -100,5 +102,14 @@ public record PaperSource(
       return done.agency();
     }
     return event instanceof ReviewOpened opened ? Optional.of(opened.agency()) : Optional.empty();
+  }
+
+  private static Optional<String> chosenOption(JournalEvent event) {
+    if (event instanceof DecisionMade made) {
+      return Optional.of(made.option());
+    }
+    return event instanceof DisagreementSettled settled
+        ? Optional.of(settled.option())
+        : Optional.empty();
   }
 }

@@ -49,13 +49,13 @@ record DecisionStatusReader(
             .filter(k -> k.sequence() > raised.sequence() && k.sequence() < before)
             .reduce((a, b) -> b)
             .orElse(raised);
-    int rung =
+    int level =
         at.event() instanceof DisagreementEscalated disagreementEscalated
             ? disagreementEscalated.rung()
             : 1;
     return step.escalationPath()
         .map(escalationPaths::get)
-        .map(path -> new EscalationPosition(path, rung, at.happened(), at.sequence()));
+        .map(path -> new EscalationPosition(path, level, at.happened(), at.sequence()));
   }
 
   /** Returns the level that settled it, if the current decision is a settlement. */

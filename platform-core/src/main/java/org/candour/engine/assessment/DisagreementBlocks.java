@@ -93,25 +93,25 @@ public final class DisagreementBlocks {
         .toList();
   }
 
-  private Reason reason(ActiveBlock bar, String field, String what) {
+  private Reason reason(ActiveBlock bar, String field, String subject) {
     boolean open = bar.on().state() == State.WITH_LADDER;
     String on = "“" + bar.on().step().name() + "”";
     String message =
         open
-            ? what + " cannot go ahead: there is an open disagreement on " + on + "."
-            : what
+            ? subject + " cannot go ahead: there is an open disagreement on " + on + "."
+            : subject
                 + " cannot go ahead: the disagreement on "
                 + on
                 + " was settled by "
                 + settlerName(bar)
                 + ".";
-    String who =
+    String settlers =
         bar.block().openedBy().stream().map(Owner::name).collect(Collectors.joining(" or "));
     return Reason.of(bar.block().rule(), field, message)
         .withRemedy(
-            (who.isEmpty()
+            (settlers.isEmpty()
                     ? "Settle the disagreement first."
-                    : "It can go ahead once the disagreement is settled by " + who + ".")
+                    : "It can go ahead once the disagreement is settled by " + settlers + ".")
                 + exemptionHint(bar.block()));
   }
 

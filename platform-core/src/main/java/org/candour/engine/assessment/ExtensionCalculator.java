@@ -58,27 +58,19 @@ record ExtensionCalculator(ReviewType type, ReviewJournalIndex review, TimeLimit
 
   /** Moves the limit by as many working days as the other one was extended. */
   private Optional<ExtendedDate> with(Step first, TimeLimit other, TimeLimit limit) {
-    return review
-        .extendedTo(first.id(), other.rule().id().value())
-        .flatMap(
-            until ->
-                closes(other)
-                    .filter(was -> until.isAfter(was.day()))
-                    .flatMap(
-                        was ->
-                            closes(limit)
-                                .map(
-                                    deadlineCalculation ->
-                                        later(deadlineCalculation, was.day(), until))))
-        .map(
-            day ->
-                new ExtendedDate(
-                    day,
-                    "Moved to "
-                        + LondonTime.format(day)
-                        + ", because “"
-                        + first.name()
-                        + "” was extended"));
+    Optional<LocalDate> extended = review.extendedTo(first.id(), other.rule().id().value());
+    if (extended.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<LocalDate> original =
+        closes(other).map(DeadlineCalculation::day).filter(extended.get()::isAfter);
+    if (original.isEmpty()) {
+      return Optional.empty();
+    }
+    String because = ", because “" + first.name() + "” was extended";
+    return closes(limit)
+        .map(own -> later(own, original.get(), extended.get()))
+        .map(day -> new ExtendedDate(day, "Moved to " + LondonTime.format(day) + because));
   }
 
   private Optional<DeadlineCalculation> closes(TimeLimit limit) {

@@ -103,13 +103,14 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
                 && due.equals(deadlineCalculation.day())
             ? days.count()
             : between(deadlineCalculation.anchor().day(), due, working, calendar);
-    return limit.endsAtExactTime()
-            || limit instanceof BackwardLimit
-            || left > all
-            || today.isAfter(due)
-        ? Optional.empty()
-        : Optional.of(
-            "Day " + (all - left) + " of " + displayText(all, working ? "working day" : "day"));
+    if (limit.endsAtExactTime()
+        || limit instanceof BackwardLimit
+        || left > all
+        || today.isAfter(due)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Day " + (all - left) + " of " + displayText(all, working ? "working day" : "day"));
   }
 
   private static long between(

@@ -133,10 +133,12 @@ public final class OwnerVacancyCheck {
     if (owner instanceof Owner.OfBody) {
       return "This group has no members";
     }
-    return owner instanceof Owner.ChairOf
-        ? "This group has no chair"
-        : owner instanceof Owner.AgencyTagged
-            ? "None of these agencies has a contact"
-            : "This agency has no contact";
+    if (owner instanceof Owner.ChairOf) {
+      return "This group has no chair";
+    }
+    if (owner instanceof Owner.AgencyTagged) {
+      return "None of these agencies has a contact";
+    }
+    return "This agency has no contact";
   }
 }

@@ -47,12 +47,12 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
   }
 
   /** Builds the refusal for something that is no longer possible. */
-  public Reason reason(String what) {
+  public Reason reason(String subject) {
     return Reason.of(
             rule,
             "step",
             "“"
-                + what
+                + subject
                 + "” is no longer needed: the review ended on "
                 + when.displayText()
                 + " with the outcome “"

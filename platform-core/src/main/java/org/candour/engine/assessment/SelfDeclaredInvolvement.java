@@ -14,20 +14,21 @@ record SelfDeclaredInvolvement(FrameworkHistory frameworks) {
 
   /** Returns the agency that an entry's answer makes involved, if any. */
   Optional<String> agencyInvolvedBy(KnownEntry known, ReviewJournalIndex review) {
-    return known.event() instanceof StepDone stepDone
-        ? frameworks
-            .version(review.version())
-            .flatMap(
-                f ->
-                    review.isOfCase()
-                        ? f.ofCase()
-                        : Optional.ofNullable(f.reviews().get(review.type())))
-            .flatMap(type -> type.step(stepDone.step()))
-            .filter(
-                step ->
-                    step instanceof Step.Obligation duty
-                        && stepDone.answer().filter(duty.involving()::contains).isPresent())
-            .flatMap(step -> stepDone.agency())
-        : Optional.empty();
+    if (!(known.event() instanceof StepDone stepDone)) {
+      return Optional.empty();
+    }
+    return frameworks
+        .version(review.version())
+        .flatMap(
+            f ->
+                review.isOfCase()
+                    ? f.ofCase()
+                    : Optional.ofNullable(f.reviews().get(review.type())))
+        .flatMap(type -> type.step(stepDone.step()))
+        .filter(
+            step ->
+                step instanceof Step.Obligation duty
+                    && stepDone.answer().filter(duty.involving()::contains).isPresent())
+        .flatMap(step -> stepDone.agency());
   }
 }

@@ -83,17 +83,15 @@ public final class StepPrerequisites {
             .map(this::through)
             .filter(way -> !way.closed())
             .toList();
-    return open.stream().anyMatch(way -> way.first().isEmpty())
-        ? new PrerequisiteState(false, List.of())
-        : new PrerequisiteState(
-            open.isEmpty(),
-            open.isEmpty()
-                ? List.of()
-                : List.of(
-                    open.stream()
-                        .flatMap(way -> way.first().stream())
-                        .flatMap(List::stream)
-                        .toList()));
+    if (open.isEmpty()) {
+      return new PrerequisiteState(true, List.of());
+    }
+    if (open.stream().anyMatch(way -> way.first().isEmpty())) {
+      return new PrerequisiteState(false, List.of());
+    }
+    return new PrerequisiteState(
+        false,
+        List.of(open.stream().flatMap(way -> way.first().stream()).flatMap(List::stream).toList()));
   }
 
   private PrerequisiteState through(After after) {

@@ -102,15 +102,13 @@ public final class StepReader {
             && all.stream()
                 .allMatch(
                     s -> s.isDone() || recursIndefinitely(s.step()) || items.lapses(s.step()));
-    return over
-        ? all.stream()
-            .map(
-                s ->
-                    s.isDone()
-                        ? s
-                        : StepStatus.withoutDetails(s.step(), State.NOT_ASKED, List.of()))
-            .toList()
-        : all;
+    if (over) {
+      return all.stream()
+          .map(
+              s -> s.isDone() ? s : StepStatus.withoutDetails(s.step(), State.NOT_ASKED, List.of()))
+          .toList();
+    }
+    return all;
   }
 
   /** Returns whether the duty recurs and no remaining step can end it. */
@@ -243,11 +241,13 @@ public final class StepReader {
         .orElseGet(
             () -> {
               StepStatus open = guarded(step);
-              return step instanceof Step.Obligation duty
-                  ? duties.answered(duty, open)
-                  : step instanceof Step.Endorsement endorsement
-                      ? open.answering(decisions.sentBack(endorsement))
-                      : open;
+              if (step instanceof Step.Obligation duty) {
+                return duties.answered(duty, open);
+              }
+              if (step instanceof Step.Endorsement endorsement) {
+                return open.answering(decisions.sentBack(endorsement));
+              }
+              return open;
             });
   }
 
@@ -413,8 +413,12 @@ public final class StepReader {
   }
 
   private static String describe(State state) {
-    return state == State.RETURNED
-        ? "it was sent back for reconsideration"
-        : state == State.WITH_LADDER ? "the decision makers disagree" : "it has not been recorded";
+    if (state == State.RETURNED) {
+      return "it was sent back for reconsideration";
+    }
+    if (state == State.WITH_LADDER) {
+      return "the decision makers disagree";
+    }
+    return "it has not been recorded";
   }
 }

@@ -69,8 +69,10 @@ record TimeLimitCalculator(
       return List.of();
     }
     List<StepDeadline.Clock> running = new ArrayList<>();
-    for (TimeLimitShape.Within one : earliest.of()) {
-      within(one).closes().ifPresent(at -> running.add(new StepDeadline.Clock(one.anchor(), at)));
+    for (TimeLimitShape.Within alternative : earliest.of()) {
+      within(alternative)
+          .closes()
+          .ifPresent(at -> running.add(new StepDeadline.Clock(alternative.anchor(), at)));
     }
     return running;
   }
@@ -232,11 +234,11 @@ record TimeLimitCalculator(
     return new CalculatedLimit(Optional.empty(), Optional.empty(), now + message, 0);
   }
 
-  private CalculatedLimit notStarted(String what, DeadlineAnchor anchor) {
+  private CalculatedLimit notStarted(String description, DeadlineAnchor anchor) {
     boolean partly =
         anchors instanceof AnchorResolver anchorResolver && anchorResolver.hasPartialDate(anchor);
     String message =
-        what
+        description
             + (partly
                 ? ". Only the month or year is known. The clock starts when the full"
                     + " date is recorded."

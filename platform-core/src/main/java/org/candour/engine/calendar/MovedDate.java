@@ -37,7 +37,13 @@ public record MovedDate(Optional<StepDeadline> before, Optional<StepDeadline> af
   public Change change() {
     boolean was = before.filter(MovedDate::overdue).isPresent();
     boolean is = after.filter(MovedDate::overdue).isPresent();
-    return was == is ? Change.MOVES : was ? Change.NO_LONGER_OVERDUE : Change.BECOMES_OVERDUE;
+    if (was == is) {
+      return Change.MOVES;
+    }
+    if (was) {
+      return Change.NO_LONGER_OVERDUE;
+    }
+    return Change.BECOMES_OVERDUE;
   }
 
   /** A target date is never overdue. */

@@ -19,12 +19,13 @@ public final class PreMigrationView {
 
   /** Returns the case with the migrations after the given time made ineffective. */
   public static CaseFile of(CaseFile caseFile, EventTime happened) {
-    return caseFile.journal().stream().anyMatch(entry -> isLater(entry, happened))
-        ? caseFile.withJournal(
-            caseFile.journal().stream()
-                .map(entry -> isLater(entry, happened) ? ineffective(entry) : entry)
-                .toList())
-        : caseFile;
+    if (caseFile.journal().stream().anyMatch(entry -> isLater(entry, happened))) {
+      return caseFile.withJournal(
+          caseFile.journal().stream()
+              .map(entry -> isLater(entry, happened) ? ineffective(entry) : entry)
+              .toList());
+    }
+    return caseFile;
   }
 
   private static boolean isLater(JournalEntry entry, EventTime happened) {

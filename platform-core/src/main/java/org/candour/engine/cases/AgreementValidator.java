@@ -18,7 +18,11 @@ import org.candour.engine.validation.ValidationResult;
 
 /** Validates one member's agreement to an act of their body. */
 record AgreementValidator(
-    Agreed it, StepStatus status, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    Agreed agreement,
+    StepStatus status,
+    CaseContext context,
+    CaseFile caseFile,
+    ValidationResult result) {
   static void validate(
       Agreed agreed, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
@@ -51,27 +55,27 @@ record AgreementValidator(
   }
 
   private Reason notAMember() {
-    String who = bodies().map(Owner::displayText).findFirst().orElse("");
-    return who.isEmpty()
+    String bodyName = bodies().map(Owner::displayText).findFirst().orElse("");
+    return bodyName.isEmpty()
         ? Reason.integrity(
                 "act",
                 "“" + status.step().name() + "” is not decided by members agreeing individually.")
             .withRemedy("Ask the person responsible to record it.")
-        : Reason.authority("Only members of " + who + " can agree to this.")
-            .withRemedy("Ask " + who + " to agree it.");
+        : Reason.authority("Only members of " + bodyName + " can agree to this.")
+            .withRemedy("Ask " + bodyName + " to agree it.");
   }
 
   /** Returns the bodies that may perform the act. */
   private Stream<Owner.OfBody> bodies() {
     Stream<Owner> owners =
-        switch (it.act()) {
+        switch (agreement.act()) {
           case ENDORSE ->
               status.step() instanceof Step.Endorsement endorsement
                   ? Stream.of(endorsement.owner())
                   : Stream.empty();
           case EXTEND ->
               status.step().limits().stream()
-                  .filter(limit -> limit.rule().id().value().equals(it.to()))
+                  .filter(limit -> limit.rule().id().value().equals(agreement.to()))
                   .flatMap(limit -> limit.extension().stream())
                   .flatMap(TimeLimit.Extension::chain)
                   .flatMap(extension -> extension.by().stream());
@@ -84,7 +88,7 @@ record AgreementValidator(
   }
 
   private void checkPreconditions() {
-    Optional<JournalEvent> event = it.said();
+    Optional<JournalEvent> event = agreement.said();
     if (event.isEmpty()) {
       result.addViolation(Reason.input("until", "Enter the new due date."));
     } else if (event.get() instanceof EndorsementGiven endorsement) {
@@ -99,15 +103,16 @@ record AgreementValidator(
 
   private boolean hasAgreed() {
     long since =
-        switch (it.act()) {
+        switch (agreement.act()) {
           case ENDORSE -> since(status, context);
-          case EXTEND -> lastExtended(it.review(), it.step(), it.to(), caseFile);
+          case EXTEND ->
+              lastExtended(agreement.review(), agreement.step(), agreement.to(), caseFile);
           case SETTLE -> status.escalationPosition().map(EscalationPosition::sequence).orElse(0L);
         };
     return Optional.ofNullable(
-            MemberConsensusValidator.latestAgreements(it, since, context, caseFile)
+            MemberConsensusValidator.latestAgreements(agreement, since, context, caseFile)
                 .get(context.proposal().by().person()))
-        .filter(before -> MemberConsensusValidator.isSame(before, it))
+        .filter(before -> MemberConsensusValidator.isSame(before, agreement))
         .isPresent();
   }
 

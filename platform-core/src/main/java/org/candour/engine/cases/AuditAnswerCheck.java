@@ -104,18 +104,22 @@ record AuditAnswerCheck(Audit audit, ValidationResult result) {
               answer.number().isPresent()
                   ? null
                   : " needs a number. Enter one, like 12 or 87.5" + orNothing;
-          case GRADED ->
-              !audit.grades().contains(answer.answer())
-                  ? " needs one of the grades: " + String.join(", ", audit.grades()) + "."
-                  : !audit.rules().hasSubjects() && isEvasive(answer.evidence())
-                      ? " needs the evidence for your grade."
-                      : null;
-          case OPEN ->
-              OpenQuestion.isBareYesOrNo(answer.answer())
-                  ? " needs more than a yes or no. Enter the details."
-                  : isEvasive(answer.answer())
-                      ? " cannot be left as not known. Say what your records show" + orNothing
-                      : null;
+          case GRADED -> {
+            if (!audit.grades().contains(answer.answer())) {
+              yield " needs one of the grades: " + String.join(", ", audit.grades()) + ".";
+            }
+            yield !audit.rules().hasSubjects() && isEvasive(answer.evidence())
+                ? " needs the evidence for your grade."
+                : null;
+          }
+          case OPEN -> {
+            if (OpenQuestion.isBareYesOrNo(answer.answer())) {
+              yield " needs more than a yes or no. Enter the details.";
+            }
+            yield isEvasive(answer.answer())
+                ? " cannot be left as not known. Say what your records show" + orNothing
+                : null;
+          }
         });
   }
 

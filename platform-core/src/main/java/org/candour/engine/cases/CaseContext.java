@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ReviewStepKey;
@@ -128,7 +129,7 @@ record CaseContext(
    * Returns the refusal if the caller may not act as this owner. The business unit may report the
    * owner's act.
    */
-  Optional<Reason> checkAuthority(Owner owner, Rule rule, String what) {
+  Optional<Reason> checkAuthority(Owner owner, Rule rule, String action) {
     if (holds(owner) || (isBusinessUnit() && (reported() || owner instanceof Owner.Outside))) {
       return Optional.empty();
     }
@@ -139,7 +140,7 @@ record CaseContext(
                 + owner.displayText()
                 + ", or ask the business unit to record it if it has already happened.";
     return Optional.of(
-        Reason.authority("Only " + owner.displayText() + " can do this: “" + what + "”.")
+        Reason.authority("Only " + owner.displayText() + " can do this: “" + action + "”.")
             .withRule(rule)
             .withRemedy(remedy));
   }
@@ -202,9 +203,13 @@ record CaseContext(
   }
 
   private static String describeKind(Class<?> kind) {
-    return kind == Step.Decision.class
-        ? "a decision"
-        : kind == Step.Endorsement.class ? "a response to a decision" : "a task";
+    if (kind == Step.Decision.class) {
+      return "a decision";
+    }
+    if (kind == Step.Endorsement.class) {
+      return "a response to a decision";
+    }
+    return "a task";
   }
 
   /**
@@ -235,27 +240,27 @@ record CaseContext(
   private Optional<String> conflictingOutcome(StepStatus step) {
     return assessment.all().stream()
         .filter(review -> review.steps().contains(step))
-        .flatMap(
-            review ->
-                step.step()
-                    .guard()
-                    .prerequisites()
-                    .flatMap(
-                        after ->
-                            review
-                                .step(after.step())
-                                .filter(s -> s.outcome().isPresent())
-                                .filter(s -> !after.outcomes().isEmpty())
-                                .filter(s -> !after.outcomes().contains(s.outcome().get()))
-                                .stream()))
+        .flatMap(review -> prerequisitesWithOtherOutcome(review, step.step()))
         .findFirst()
-        .map(
-            s ->
-                "“"
-                    + s.step().name()
-                    + "” had the outcome “"
-                    + s.outcomeLabel().orElse("another")
-                    + "”");
+        .map(CaseContext::describeOutcome);
+  }
+
+  private static Stream<StepStatus> prerequisitesWithOtherOutcome(ReviewStatus review, Step step) {
+    return step.guard()
+        .prerequisites()
+        .filter(after -> !after.outcomes().isEmpty())
+        .flatMap(
+            after ->
+                review
+                    .step(after.step())
+                    .filter(earlier -> earlier.outcome().isPresent())
+                    .filter(earlier -> !after.outcomes().contains(earlier.outcome().get()))
+                    .stream());
+  }
+
+  private static String describeOutcome(StepStatus status) {
+    String label = status.outcomeLabel().orElse("another");
+    return "“" + status.step().name() + "” had the outcome “" + label + "”";
   }
 
   /**

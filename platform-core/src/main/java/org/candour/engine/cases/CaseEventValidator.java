@@ -252,8 +252,8 @@ public final class CaseEventValidator {
   /**
    * Builds the refusal for an id that the framework does not define, suggesting the closest match.
    */
-  public static Reason unknown(String id, String field, Set<String> known, String what) {
+  public static Reason unknown(String id, String field, Set<String> known, String noun) {
     String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
-    return Reason.input(field, "The policy has no " + what + " called “" + id + "”." + nearest);
+    return Reason.input(field, "The policy has no " + noun + " called “" + id + "”." + nearest);
   }
 }

@@ -100,17 +100,17 @@ record CommissionValidator(
     return roles.isReviewer(context.proposal().by().person(), context.authority());
   }
 
-  private void requireCommissioner(String what) {
+  private void requireCommissioner(String action) {
     if (!context.isBusinessUnit() && (!context.holds(step.owner()) || isReviewer())) {
       result.addViolation(
           Reason.authority(
-              "Only the business unit or " + step.owner().displayText() + " can " + what + "."));
+              "Only the business unit or " + step.owner().displayText() + " can " + action + "."));
     }
   }
 
-  private void requireBusinessUnit(String what) {
+  private void requireBusinessUnit(String action) {
     if (!context.isBusinessUnit()) {
-      result.addViolation(Reason.authority("Only the business unit can " + what + "."));
+      result.addViolation(Reason.authority("Only the business unit can " + action + "."));
     }
   }
 

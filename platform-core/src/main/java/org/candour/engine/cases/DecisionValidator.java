@@ -155,16 +155,16 @@ final class DecisionValidator {
     if (status.state() == State.MET && !context.needsReconsidering(status)) {
       result.addViolation(alreadyDecided(status));
     } else if (status.state() != State.WITH_LADDER && status.escalationPosition().isPresent()) {
-      String who = escalationOwnerName(status, context);
+      String ownerName = escalationOwnerName(status, context);
       result.addViolation(
           escalatedReason(
               step,
               context,
-              "The disagreement on “" + step.name() + "” was settled by " + who + ".",
-              "Ask " + who + " to reconsider it."));
+              "The disagreement on “" + step.name() + "” was settled by " + ownerName + ".",
+              "Ask " + ownerName + " to reconsider it."));
     }
     if (status.state() == State.WITH_LADDER) {
-      String who = escalationOwnerName(status, context);
+      String ownerName = escalationOwnerName(status, context);
       result.addViolation(
           escalatedReason(
               step,
@@ -172,9 +172,9 @@ final class DecisionValidator {
               "There was no agreement on “"
                   + step.name()
                   + "”, so it has been escalated to "
-                  + who
+                  + ownerName
                   + ".",
-              "Record how " + who + " settled it."));
+              "Record how " + ownerName + " settled it."));
     }
   }
 
@@ -198,9 +198,9 @@ final class DecisionValidator {
 
   private static Reason escalatedReason(
       Step.Decision step, CaseContext context, String message, String remedy) {
-    Optional<EscalationPath> ladder =
+    Optional<EscalationPath> path =
         step.escalationPath().map(context.framework().escalationPaths()::get);
-    return Reason.of(ladder.map(EscalationPath::rule).orElse(step.rule()), "step", message)
+    return Reason.of(path.map(EscalationPath::rule).orElse(step.rule()), "step", message)
         .withRemedy(remedy);
   }
 

@@ -90,14 +90,14 @@ final class DisagreementValidator {
   }
 
   /** Builds the refusal for settling or escalating before a disagreement has been recorded. */
-  static Reason notReached(Step.Decision step, Optional<EscalationPath> ladder, String what) {
+  static Reason notReached(Step.Decision step, Optional<EscalationPath> path, String action) {
     return Reason.of(
-            ladder.map(EscalationPath::rule).orElse(step.rule()),
+            path.map(EscalationPath::rule).orElse(step.rule()),
             "step",
             "No disagreement on “"
                 + step.name()
                 + "” has been recorded, so there is nothing to "
-                + what
+                + action
                 + ".")
         .withRemedy(
             "The decision goes to "
@@ -109,11 +109,11 @@ final class DisagreementValidator {
    * Builds the refusal for when the owner of the current escalation level cannot be determined.
    *
    * @param number the level reached
-   * @param what the start of the sentence, such as "Who settles"
+   * @param action the start of the sentence, such as "Who settles"
    */
   static Reason levelOwnerUnknown(
-      EscalationPath path, int number, Facts facts, String what, Step step) {
-    String question = what + " “" + step.name() + "” in this case ";
+      EscalationPath path, int number, Facts facts, String action, Step step) {
+    String question = action + " “" + step.name() + "” in this case ";
     if (path.from(number, facts).isEmpty()) {
       return Reason.of(path.rule(), question + "is not set in the policy.")
           .withRemedy("Check that the case details are correct.");

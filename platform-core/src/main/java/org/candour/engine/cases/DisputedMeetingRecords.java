@@ -60,9 +60,9 @@ record DisputedMeetingRecords(Journal journal) {
     if (people == 0) {
       return Stream.empty();
     }
-    String who = people == 1 ? "One person" : people + " people";
+    String objectors = Plural.choose(people, "One person", people + " people");
     String message =
-        who
+        objectors
             + " recorded as attending this meeting "
             + Plural.choose(people, "says", "say")
             + (answer == Answer.NOT_THERE

@@ -19,7 +19,7 @@ import org.candour.engine.validation.ValidationResult;
  * escalates at a meeting, never through a single member.
  */
 record EscalationValidator(
-    DisagreementEscalated it,
+    DisagreementEscalated escalated,
     StepStatus status,
     EscalationPosition at,
     CaseContext context,
@@ -37,7 +37,7 @@ record EscalationValidator(
       result.addViolation(finalLevelReason(owner.get()));
     } else {
       DisagreementValidator.checkNotBeforeEscalation(at, status.step(), context, result);
-      checkTargetLevel(next.get(), it.rung());
+      checkTargetLevel(next.get(), escalated.rung());
       checkEscalator(owner.get());
     }
   }
@@ -83,7 +83,7 @@ record EscalationValidator(
   }
 
   private void checkEscalator(Owner owner) {
-    if (it.sitting().isEmpty()) {
+    if (escalated.sitting().isEmpty()) {
       result.addViolation(checkAuthority(owner));
     } else if (owner instanceof Owner.OfBody body) {
       new BodyDecisionValidator(
@@ -94,8 +94,8 @@ record EscalationValidator(
               body,
               Optional.of(at),
               result)
-          .validateEscalation(it.sitting().get());
-      DecisionValidator.mayRecord(it.sitting().get(), body, context, result);
+          .validateEscalation(escalated.sitting().get());
+      DecisionValidator.mayRecord(escalated.sitting().get(), body, context, result);
     } else {
       result.addViolation(DisagreementValidator.notAtMeeting(at.path(), status.step(), owner));
     }

@@ -217,7 +217,7 @@ record EventOrderValidator(ReviewStatus review) {
                 .toList());
   }
 
-  private static List<Reason> later(String what, EventTime when, List<StepStatus> dependants) {
+  private static List<Reason> later(String subject, EventTime when, List<StepStatus> dependants) {
     return dependants.stream()
         .filter(s -> s.state() == StepStatus.State.MET)
         .filter(s -> s.met().map(m -> m.last().isBefore(when.start())).orElse(false))
@@ -226,7 +226,7 @@ record EventOrderValidator(ReviewStatus review) {
             s ->
                 Reason.integrity(
                         Corrected.HAPPENED,
-                        what
+                        subject
                             + " cannot be after "
                             + quoted(s)
                             + ", which follows it and was on "

@@ -12,6 +12,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
@@ -94,29 +95,30 @@ final class ExtensionValidator {
   /** An expired deadline cannot be extended, because that would turn late into on time. */
   private static Optional<Reason> checkNotExpired(
       Extended extended, TimeLimit.Extension extension, StepStatus status, CaseContext context) {
-    return status.due().stream()
-        .filter(d -> !d.target() && d.rule().id().value().equals(extended.rule()))
-        .filter(
-            d ->
-                d.dueBefore()
-                    .filter(before -> !context.happened().start().isBefore(before))
-                    .isPresent())
-        .flatMap(d -> d.day().stream())
-        .findFirst()
-        .map(
-            day ->
-                Reason.of(
-                        extension.rule().at(Enforcement.REFUSE),
-                        "until",
-                        "The deadline for “"
-                            + status.step().name()
-                            + "” passed on "
-                            + LondonTime.format(day)
-                            + ". It can only be extended before it passes.")
-                    .withRemedy(
-                        "You can still complete the task, and it will be marked as late."
-                            + " If an extension was agreed in time, the business unit can record"
-                            + " it as a past event."));
+    Optional<LocalDate> passedOn =
+        status.due().stream()
+            .filter(d -> !d.target() && d.rule().id().value().equals(extended.rule()))
+            .filter(
+                d ->
+                    d.dueBefore()
+                        .filter(before -> !context.happened().start().isBefore(before))
+                        .isPresent())
+            .flatMap(d -> d.day().stream())
+            .findFirst();
+    return passedOn.map(
+        day ->
+            Reason.of(
+                    extension.rule().at(Enforcement.REFUSE),
+                    "until",
+                    "The deadline for “"
+                        + status.step().name()
+                        + "” passed on "
+                        + LondonTime.format(day)
+                        + ". It can only be extended before it passes.")
+                .withRemedy(
+                    "You can still complete the task, and it will be marked as late."
+                        + " If an extension was agreed in time, the business unit can record"
+                        + " it as a past event."));
   }
 
   /** The new date must not already have passed when the extension was granted. */
@@ -182,24 +184,20 @@ final class ExtensionValidator {
   /** Refuses an extension once the allowed number has been granted. */
   private static Optional<Reason> usedUp(
       TimeLimit.Extension extension, int given, StepStatus status) {
-    return extension.after(given).findAny().isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            Reason.of(
-                    extension
-                        .chain()
-                        .reduce((a, b) -> b)
-                        .orElseThrow()
-                        .rule()
-                        .at(Enforcement.REFUSE),
-                    "until",
-                    "“"
-                        + status.step().name()
-                        + "” has been extended "
-                        + (given == 1 ? "once" : given == 2 ? "twice" : given + " times")
-                        + ", which is the most that the policy allows.")
-                .withRemedy(
-                    "If you miss it, you can still complete the task. It will be marked as late."));
+    if (extension.after(given).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Reason.of(
+                extension.chain().reduce((a, b) -> b).orElseThrow().rule().at(Enforcement.REFUSE),
+                "until",
+                "“"
+                    + status.step().name()
+                    + "” has been extended "
+                    + Plural.times(given)
+                    + ", which is the most that the policy allows.")
+            .withRemedy(
+                "If you miss it, you can still complete the task. It will be marked as late."));
   }
 
   private static List<TimeLimit.Extension> sufficientExtensions(
@@ -295,25 +293,26 @@ final class ExtensionValidator {
       List<TimeLimit.Extension> enough,
       Optional<DeadlineCalculation> first,
       CaseContext context) {
-    String who = enough.stream().map(TimeLimit.Extension::who).collect(Collectors.joining(" or "));
+    String authorities =
+        enough.stream().map(TimeLimit.Extension::who).collect(Collectors.joining(" or "));
     boolean mayGrantLess = all.stream().flatMap(e -> e.by().stream()).anyMatch(context::holds);
     String message =
         mayGrantLess
             ? "This is a longer extension than you can give. Only "
-                + who
+                + authorities
                 + " can extend it that far."
-            : "Only " + who + " can extend this deadline.";
-    String most =
+            : "Only " + authorities + " can extend this deadline.";
+    String maximumNotice =
         all.stream()
             .filter(e -> mayGrantLess && e.by().stream().anyMatch(context::holds))
             .flatMap(e -> first.map(f -> " You can give " + upTo(e, f) + ".").stream())
             .collect(Collectors.joining());
     return Optional.of(
-        Reason.authority(message + most)
+        Reason.authority(message + maximumNotice)
             .withRule(enough.get(0).rule())
             .withRemedy(
                 "Ask "
-                    + who
+                    + authorities
                     + ". If they have already agreed, the business unit can record it as"
                     + " a past event."));
   }

@@ -48,11 +48,12 @@ final class MatterValidator {
     }
     List<Owner> by = type.referral().by();
     if (!context.isBusinessUnit() && by.stream().noneMatch(context::holdsBeforeReferral)) {
-      List<String> who =
+      List<String> openers =
           Stream.concat(by.stream().map(Owner::displayText), Stream.of("the business unit"))
               .toList();
       result.addViolation(
-          Reason.authority("“" + type.name() + "” can only be opened by " + Sentence.or(who) + ".")
+          Reason.authority(
+                  "“" + type.name() + "” can only be opened by " + Sentence.or(openers) + ".")
               .withRule(type.referral().rule())
               .withRemedy("Ask the business unit to open it."));
     }

@@ -22,10 +22,10 @@ import org.candour.engine.validation.ValidationResult;
  * its own author.
  */
 record MeetingRecordResponseValidator(
-    RecordAnswered it, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    RecordAnswered response, CaseContext context, CaseFile caseFile, ValidationResult result) {
   void validate() {
     Journal journal = caseFile.journal().asOf(context.assessment().knownAt());
-    Optional<KnownEntry> entry = journal.find(it.place()).filter(found -> !found.withdrawn());
+    Optional<KnownEntry> entry = journal.find(response.place()).filter(found -> !found.withdrawn());
     Optional<Sitting> sitting = entry.flatMap(k -> k.event().basedOnSitting());
     if (context.reported()) {
       result.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
@@ -34,7 +34,7 @@ record MeetingRecordResponseValidator(
       result.addViolation(
           Reason.integrity("place", "That entry is not a meeting record in this case.")
               .withRemedy("Select an entry that was recorded at a meeting."));
-    } else if (it.answer() == Answer.CONFIRMED) {
+    } else if (response.answer() == Answer.CONFIRMED) {
       validateConfirmation(entry.get(), sitting.get(), journal);
     } else {
       validateAttendeeResponse(sitting.get(), journal);
@@ -51,7 +51,7 @@ record MeetingRecordResponseValidator(
           Reason.authority("You are not recorded as attending that meeting.")
               .withRemedy("If you attended, ask the business unit to correct the attendance."));
     }
-    if (previousResponse(journal).filter(before -> before == it.answer()).isPresent()) {
+    if (previousResponse(journal).filter(before -> before == response.answer()).isPresent()) {
       result.addViolation(Reason.integrity("answer", "You have already given this response."));
     }
   }
@@ -63,7 +63,7 @@ record MeetingRecordResponseValidator(
         .filter(
             k ->
                 k.event() instanceof RecordAnswered recordAnswered
-                    && recordAnswered.place() == it.place())
+                    && recordAnswered.place() == response.place())
         .map(k -> ((RecordAnswered) k.event()).answer())
         .reduce((a, b) -> b);
   }

@@ -91,13 +91,13 @@ public final class ReferralValidator {
                 ? context.mayRecordContent()
                 : referral.by().stream().anyMatch(context::holdsBeforeReferral));
     if (!may) {
-      String who = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
+      String referrers = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
       result.addViolation(
           Reason.authority(
                   "A referral for “"
                       + type.name()
                       + "” must come from "
-                      + (who.isEmpty() ? "an agency in this partnership" : who)
+                      + (referrers.isEmpty() ? "an agency in this partnership" : referrers)
                       + ".")
               .withRule(referral.rule())
               .withRemedy("Ask one of them to make the referral, or contact the business unit."));

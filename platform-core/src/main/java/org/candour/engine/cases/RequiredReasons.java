@@ -70,11 +70,12 @@ record RequiredReasons(Step step, Facts facts) {
   private static Optional<MeetingMode> meetingMode(Sitting at) {
     List<Attendee> seated =
         at.present().stream().filter(attendee -> attendee.seat().isPresent()).toList();
-    return seated.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            seated.stream().allMatch(attendee -> attendee.mode() == MeetingMode.REMOTE)
-                ? MeetingMode.REMOTE
-                : MeetingMode.IN_ROOM);
+    if (seated.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        seated.stream().allMatch(attendee -> attendee.mode() == MeetingMode.REMOTE)
+            ? MeetingMode.REMOTE
+            : MeetingMode.IN_ROOM);
   }
 }

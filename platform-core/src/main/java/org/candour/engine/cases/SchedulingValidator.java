@@ -134,10 +134,11 @@ final class SchedulingValidator {
       CaseContext context,
       ValidationResult result) {
     Step.Decision step = (Step.Decision) status.step();
-    Optional<EscalationPosition> rung = status.escalationPosition();
+    Optional<EscalationPosition> escalation = status.escalationPosition();
     Optional<Owner> taker = status.takenBy(context.assessment().facts());
     boolean toSettle =
-        rung.isPresent() && taker.filter(owner -> isPlannedBody(owner, sittingPlanned)).isPresent();
+        escalation.isPresent()
+            && taker.filter(owner -> isPlannedBody(owner, sittingPlanned)).isPresent();
     if (!toSettle) {
       DecisionValidator.requireOpen(step, status, context, result);
     } else if (status.state() == State.MET && !context.needsReconsidering(status)) {
@@ -148,7 +149,7 @@ final class SchedulingValidator {
     }
     Owner decides = toSettle ? taker.get() : step.owner();
     if (!isPlannedBody(decides, sittingPlanned)) {
-      result.addViolation(notThisMeeting(step, rung, taker.orElse(decides)));
+      result.addViolation(notThisMeeting(step, escalation, taker.orElse(decides)));
     }
     boolean escalated =
         status.state() == State.OPEN
@@ -168,8 +169,9 @@ final class SchedulingValidator {
   }
 
   private static Reason notThisMeeting(
-      Step.Decision step, Optional<EscalationPosition> rung, Owner takes) {
-    return rung.map(position -> DisagreementValidator.notAtMeeting(position.path(), step, takes))
+      Step.Decision step, Optional<EscalationPosition> escalation, Owner takes) {
+    return escalation
+        .map(position -> DisagreementValidator.notAtMeeting(position.path(), step, takes))
         .orElseGet(
             () ->
                 Reason.of(

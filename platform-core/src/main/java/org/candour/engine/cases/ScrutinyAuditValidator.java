@@ -49,12 +49,7 @@ final class ScrutinyAuditValidator {
 
   /** Whether an entry is part of an audit, which no one may correct or withdraw. */
   static boolean isFixed(JournalEvent event, CaseContext context) {
-    Optional<String> step =
-        event instanceof ActionPlanEvent.Recommended recommended
-            ? recommended.step()
-            : event instanceof ProgressEvent.StepDone done
-                ? Optional.of(done.step())
-                : Optional.empty();
+    Optional<String> step = stepOf(event);
     return event instanceof ScrutinyAuditEvent
         || (step.isPresent()
             && context
@@ -62,5 +57,14 @@ final class ScrutinyAuditValidator {
                 .matter()
                 .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
                 .equals(step));
+  }
+
+  private static Optional<String> stepOf(JournalEvent event) {
+    if (event instanceof ActionPlanEvent.Recommended recommended) {
+      return recommended.step();
+    }
+    return event instanceof ProgressEvent.StepDone done
+        ? Optional.of(done.step())
+        : Optional.empty();
   }
 }

@@ -9,6 +9,7 @@ import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Journal;
@@ -90,9 +91,10 @@ public final class ScrutinyValidator {
       result.addViolation(
           Reason.integrity(
                   "challenge",
-                  open == 1
-                      ? "A challenge from the scrutineer needs a response."
-                      : open + " challenges from the scrutineer need a response.")
+                  Plural.choose(
+                      open,
+                      "A challenge from the scrutineer needs a response.",
+                      open + " challenges from the scrutineer need a response."))
               .withRemedy("Respond on the case’s Scrutiny page first."));
     }
   }

@@ -22,13 +22,16 @@ import org.candour.engine.validation.ValidationResult;
  * body, the settlement is validated like any other decision of the body.
  */
 record SettlementValidator(
-    DisagreementSettled it, StepStatus status, CaseContext context, ValidationResult result) {
+    DisagreementSettled settlement,
+    StepStatus status,
+    CaseContext context,
+    ValidationResult result) {
 
   void validate(CaseFile caseFile) {
     Step.Decision step = (Step.Decision) status.step();
     checkPreconditions(caseFile);
-    ladder(step).ifPresent(l -> checkSettler(l, step, caseFile));
-    DecisionValidator.recordTestResults(it.review(), context, result);
+    escalationPath(step).ifPresent(l -> checkSettler(l, step, caseFile));
+    DecisionValidator.recordTestResults(settlement.review(), context, result);
   }
 
   /** Checks that this settlement is possible now, regardless of who makes it. */
@@ -36,22 +39,24 @@ record SettlementValidator(
     Step.Decision step = (Step.Decision) status.step();
     requireOpen(step);
     context.checkTiming(status, result);
-    context.checkNotBlocked(it.review(), status, it.option(), result);
-    DecisionValidator.validateOption(it.option(), step, context, result);
+    context.checkNotBlocked(settlement.review(), status, settlement.option(), result);
+    DecisionValidator.validateOption(settlement.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.questions(), it.answers()),
-        it.option(),
-        it.answers(),
+        step.items().toValidate(step.questions(), settlement.answers()),
+        settlement.option(),
+        settlement.answers(),
         context.assessment().facts(),
         result);
-    it.adopts()
+    settlement
+        .adopts()
         .ifPresent(
             sequence ->
-                DecisionValidator.validateAdoption(sequence, it, it.option(), caseFile, result));
+                DecisionValidator.validateAdoption(
+                    sequence, settlement, settlement.option(), caseFile, result));
     ScrutinyValidator.beforeDeciding(context, caseFile, result);
   }
 
-  private Optional<EscalationPath> ladder(Step.Decision step) {
+  private Optional<EscalationPath> escalationPath(Step.Decision step) {
     return step.escalationPath().map(context.framework().escalationPaths()::get);
   }
 
@@ -62,7 +67,7 @@ record SettlementValidator(
         result.addViolation(DecisionValidator.alreadyDecided(status));
       }
     } else if (status.state() != State.WITH_LADDER) {
-      result.addViolation(DisagreementValidator.notReached(step, ladder(step), "settle"));
+      result.addViolation(DisagreementValidator.notReached(step, escalationPath(step), "settle"));
     }
     status
         .escalationPosition()
@@ -93,7 +98,7 @@ record SettlementValidator(
               .withRemedy("Ask " + settles.get().name() + " to settle it or escalate it to you."));
     } else if (settles.get() instanceof Owner.OfBody body) {
       validateBodySettlement(path, from, step, body, caseFile);
-    } else if (it.sitting().isPresent()) {
+    } else if (settlement.sitting().isPresent()) {
       result.addViolation(DisagreementValidator.notAtMeeting(path, step, settles.get()));
     } else {
       result.addViolation(
@@ -109,9 +114,9 @@ record SettlementValidator(
         status
             .escalationPosition()
             .orElseGet(() -> new EscalationPosition(path, from, context.happened(), 0L));
-    Agreed asked = Agreed.to(it);
+    Agreed asked = Agreed.to(settlement);
     boolean reportedByBusinessUnit = context.isBusinessUnit() && context.reported();
-    if (it.sitting().isEmpty()
+    if (settlement.sitting().isEmpty()
         && (reportedByBusinessUnit
             || !MemberConsensusValidator.latestAgreements(
                     asked, position.sequence(), context, caseFile)
@@ -129,8 +134,9 @@ record SettlementValidator(
                   path.rule()));
       return;
     }
-    DecisionValidator.atMeeting(it.sitting(), step, body, Optional.of(position), context, result);
-    if (it.sitting().isEmpty()) {
+    DecisionValidator.atMeeting(
+        settlement.sitting(), step, body, Optional.of(position), context, result);
+    if (settlement.sitting().isEmpty()) {
       checkMayRecord(path, step, body);
     }
   }
@@ -151,9 +157,10 @@ record SettlementValidator(
     Stream<Owner> higher =
         IntStream.rangeClosed(reached.number() + 1, path.levels().size())
             .boxed()
-            .flatMap(rung -> path.from(rung, context.assessment().facts()).stream())
-            .flatMap(rung -> rung.owner().stream());
-    return it.sitting()
+            .flatMap(level -> path.from(level, context.assessment().facts()).stream())
+            .flatMap(level -> level.owner().stream());
+    return settlement
+        .sitting()
         .map(Sitting::body)
         .map(met -> !isBody(settles, met) && higher.anyMatch(owner -> isBody(owner, met)))
         .orElseGet(() -> !context.holds(settles) && higher.anyMatch(context::holds));

@@ -45,15 +45,15 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
         step instanceof Step.Obligation duty
             && duty.answers().stream().skip(1).anyMatch(answer -> answer.id().equals(option));
     if (!(empty && explained)) {
-      String who = list == ForEach.PRACTITIONER ? "practitioner" : "family member";
+      String noun = list == ForEach.PRACTITIONER ? "practitioner" : "family member";
       result.addNewRequirement(
           Reason.of(
                   step.rule().at(Enforcement.REFUSE_UNLESS_REASON),
                   empty
-                      ? "No " + who + " has been listed."
-                      : "This has not been recorded for every " + who + ".")
+                      ? "No " + noun + " has been listed."
+                      : "This has not been recorded for every " + noun + ".")
               .withRemedy("Record it for each person on the family contact page."),
-          Gaps.WITHOUT_CONTACTS + who + ".");
+          Gaps.WITHOUT_CONTACTS + noun + ".");
     }
   }
 }

@@ -174,14 +174,14 @@ public record BodyDecisionValidator(
   }
 
   private Reason noAgreement(Constitution constitution, VoteVerdict verdict) {
-    Optional<EscalationPath> ladder =
+    Optional<EscalationPath> path =
         decision().flatMap(Step.Decision::escalationPath).map(framework.escalationPaths()::get);
     return unsettled(
-        ladder.map(EscalationPath::rule).or(constitution::votingRule),
+        path.map(EscalationPath::rule).or(constitution::votingRule),
         verdict.message(),
         at.map(this::escalationRemedy)
             .orElse(
-                ladder.isPresent()
+                path.isPresent()
                     ? "Record the disagreement so that it can be escalated."
                     : "An escalation route is not set in the policy. Record the decision"
                         + " when all members agree."));

@@ -83,12 +83,13 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
 
   /** Names who takes on an agency's work. Empty if the version still has that agency. */
   private Optional<String> heirOf(String agency) {
-    return agencies.agency(agency).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            agencies.successorOf(agency).isPresent()
-                ? agencies.agencyName(agency)
-                : "an organisation that is no longer in the policy and has no successor");
+    if (agencies.agency(agency).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        agencies.successorOf(agency).isPresent()
+            ? agencies.agencyName(agency)
+            : "an organisation that is no longer in the policy and has no successor");
   }
 
   private static Stream<CaseDifference> steps(

@@ -308,9 +308,10 @@ record BusinessValidator(
         meeting.chair().equals(Optional.of(person())), "the chair of the meeting");
   }
 
-  private void requireBusinessUnitOr(boolean permitted, String who) {
+  private void requireBusinessUnitOr(boolean permitted, String others) {
     if (!permitted && !authority.isBusinessUnit(person())) {
-      result.addViolation(Reason.authority("Only the business unit or " + who + " can do this."));
+      result.addViolation(
+          Reason.authority("Only the business unit or " + others + " can do this."));
     }
   }
 

@@ -124,19 +124,19 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   }
 
   /** A meeting that has taken place cannot be moved or cancelled. */
-  private void requireNotYetHeld(MeetingStatus meeting, String what) {
+  private void requireNotYetHeld(MeetingStatus meeting, String change) {
     if (meeting.items().stream().anyMatch(item -> item.concluded().isPresent())) {
       result.addViolation(
           Reason.integrity(
                   "meeting",
-                  "A decision was recorded at this meeting, so it cannot be " + what + ".")
+                  "A decision was recorded at this meeting, so it cannot be " + change + ".")
               .withRemedy("Book another meeting for any outstanding items."));
     } else if (meeting.attended() && begun(meeting)) {
       result.addViolation(
           Reason.integrity(
                   "meeting",
                   "This meeting has started and attendance has been recorded, so it cannot be "
-                      + what
+                      + change
                       + ".")
               .withRemedy(
                   "If attendance was recorded by mistake, withdraw it first. Otherwise,"

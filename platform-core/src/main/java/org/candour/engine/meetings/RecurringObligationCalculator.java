@@ -80,15 +80,15 @@ public record RecurringObligationCalculator(
   private List<RecurringObligation> of(Constitution constitution, MeetingProgramme programme) {
     String body = constitution.body().id();
     List<MeetingProgramme.Held> meetings = history.meetings().getOrDefault(body, List.of());
-    return programme
-        .on(
+    List<ExpectedOccurrence> occurrences =
+        programme.on(
             day,
             defaultStart(programme.frequency()),
             meetings,
             history.occasions(),
             history.live(),
-            calendar)
-        .stream()
+            calendar);
+    return occurrences.stream()
         .map(
             expected ->
                 new RecurringObligation(

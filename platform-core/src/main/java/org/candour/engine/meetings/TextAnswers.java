@@ -15,11 +15,11 @@ final class TextAnswers {
 
   private TextAnswers() {}
 
-  /** Requires an answer. {@code what} completes "Enter …". */
+  /** Requires an answer. {@code description} completes "Enter …". */
   static void require(
-      ValidationResult result, JournalEvent event, String key, FieldKind kind, String what) {
+      ValidationResult result, JournalEvent event, String key, FieldKind kind, String description) {
     if (BusinessEvent.text(event, key).isBlank()) {
-      result.addViolation(Reason.input(key, "Enter " + what + "."));
+      result.addViolation(Reason.input(key, "Enter " + description + "."));
     }
     check(result, event, key, kind);
   }

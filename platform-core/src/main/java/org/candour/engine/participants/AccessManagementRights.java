@@ -93,8 +93,12 @@ public record AccessManagementRights(
   }
 
   private static Optional<String> body(Owner owner) {
-    return owner instanceof Owner.OfBody ofBody
-        ? Optional.of(ofBody.body())
-        : owner instanceof Owner.ChairOf chairOf ? Optional.of(chairOf.body()) : Optional.empty();
+    if (owner instanceof Owner.OfBody ofBody) {
+      return Optional.of(ofBody.body());
+    }
+    if (owner instanceof Owner.ChairOf chairOf) {
+      return Optional.of(chairOf.body());
+    }
+    return Optional.empty();
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
@@ -105,25 +106,19 @@ public record AssignedTask(String review, String step, Offer.Act act) {
       Authority authority,
       CaseFile caseFile,
       Assessment assessment) {
-    return caseFile
-        .frameworks()
-        .version(review.version())
-        .map(version -> authority.seats(version, assessment.facts()))
-        .flatMap(
-            seats ->
-                review
-                    .step(offer.step())
-                    .map(
-                        step ->
-                            permittedOwners(step, offer.act(), assessment)
-                                .anyMatch(
-                                    owner ->
-                                        owner instanceof Owner.ByAgency
-                                            ? responsibleParty(step, person, authority)
-                                            : owner.isHeldBy(person, authority.day(), seats)
-                                                && new ReviewRoles(caseFile, review)
-                                                    .admits(owner, person, authority))))
-        .orElse(false);
+    Optional<Framework> framework = caseFile.frameworks().version(review.version());
+    Optional<StepStatus> step = review.step(offer.step());
+    if (framework.isEmpty() || step.isEmpty()) {
+      return false;
+    }
+    Owner.ResolutionContext seats = authority.seats(framework.get(), assessment.facts());
+    return permittedOwners(step.get(), offer.act(), assessment)
+        .anyMatch(
+            owner ->
+                owner instanceof Owner.ByAgency
+                    ? responsibleParty(step.get(), person, authority)
+                    : owner.isHeldBy(person, authority.day(), seats)
+                        && new ReviewRoles(caseFile, review).admits(owner, person, authority));
   }
 
   /** Returns who may take the action, apart from the business unit. */

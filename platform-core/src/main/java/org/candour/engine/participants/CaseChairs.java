@@ -40,7 +40,7 @@ record CaseChairs(ReviewStatus review, Framework framework, Facts facts, LocalDa
   private Stream<String> chaired(Sitting sitting) {
     return chairAndVice(sitting.body())
         .flatMap(Set::stream)
-        .filter(post -> sitting.chairing().stream().anyMatch(who -> who.posts().contains(post)))
+        .filter(post -> sitting.chairing().stream().anyMatch(chair -> chair.posts().contains(post)))
         .sorted();
   }
 

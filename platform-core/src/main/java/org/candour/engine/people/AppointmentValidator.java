@@ -13,6 +13,7 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
@@ -59,8 +60,8 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
     }
   }
 
-  private static Reason unknown(String what) {
-    return Reason.input(what, "The policy does not include that " + what + ".")
+  private static Reason unknown(String subject) {
+    return Reason.input(subject, "The policy does not include that " + subject + ".")
         .withRemedy("Select one from the list.");
   }
 
@@ -150,12 +151,15 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
     eligible(otherBody, seat.get());
   }
 
-  private void of(String agency, String what, Optional<Rule> rule) {
+  private void of(String agency, String subject, Optional<Rule> rule) {
     result.addViolation(
         refusal(
             rule,
             "agency",
-            what + " is only open to staff of " + framework().register().agencyName(agency) + ".",
+            subject
+                + " is only open to staff of "
+                + framework().register().agencyName(agency)
+                + ".",
             "Select a person from that agency."));
   }
 
@@ -173,9 +177,8 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
   }
 
   private static String places(Seat seat) {
-    return seat.places() == 1
-        ? "its only place is taken"
-        : "all " + seat.places() + " places are taken";
+    return Plural.choose(
+        seat.places(), "its only place is taken", "all " + seat.places() + " places are taken");
   }
 
   private void requireLinkedPost(Body body, Seat seat) {

@@ -35,13 +35,13 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
   /**
    * Validates one set of eligibility requirements.
    *
-   * @param what the role, such as "the post of reviewer"
+   * @param roleName the role, such as "the post of reviewer"
    */
-  void validate(Eligibility asked, Optional<Rule> rule, String what) {
+  void validate(Eligibility asked, Optional<Rule> rule, String roleName) {
     asked.questions().forEach(id -> requireAnswer(id, rule));
     asked.notIf().stream()
         .filter(exclusion -> !exclusion.deputiesOnly() || asDeputy())
-        .forEach(exclusion -> checkExclusion(exclusion, exclusion.rule().or(() -> rule), what));
+        .forEach(exclusion -> checkExclusion(exclusion, exclusion.rule().or(() -> rule), roleName));
   }
 
   private boolean asDeputy() {
@@ -54,16 +54,16 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
     }
   }
 
-  private void checkExclusion(Exclusion exclusion, Optional<Rule> rule, String what) {
+  private void checkExclusion(Exclusion exclusion, Optional<Rule> rule, String roleName) {
     if (exclusion instanceof Exclusion.WorksForOne worksForOne) {
-      worksFor(worksForOne, rule, what);
+      worksFor(worksForOne, rule, roleName);
     } else if (exclusion instanceof Exclusion.Declared declared) {
-      validateDeclarations(declared, rule, what);
+      validateDeclarations(declared, rule, roleName);
     }
   }
 
   private void validateDeclarations(
-      Exclusion.Declared exclusion, Optional<Rule> rule, String what) {
+      Exclusion.Declared exclusion, Optional<Rule> rule, String roleName) {
     Finding finding = exclusion.when().evaluate(nomination.declared());
     if (finding.answer() == Answer.YES) {
       result.addViolation(
@@ -71,7 +71,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
               rule,
               "person",
               "This person is not eligible for "
-                  + what
+                  + roleName
                   + ": "
                   + Sentence.and(finding.because(Answer.YES))
                   + ".",
@@ -94,7 +94,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
     return rule.map(reason::withRule).orElse(reason);
   }
 
-  private void worksFor(Exclusion.WorksForOne worksForOne, Optional<Rule> rule, String what) {
+  private void worksFor(Exclusion.WorksForOne worksForOne, Optional<Rule> rule, String roleName) {
     boolean works =
         worksForOne.tag().equals(Exclusion.WorksForOne.ANY_AGENCY)
             ? hasAgencyRole()
@@ -112,7 +112,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
               rule,
               "person",
               "This person is not eligible for "
-                  + what
+                  + roleName
                   + ": they have a role with "
                   + worksForOne.label()
                   + ".",

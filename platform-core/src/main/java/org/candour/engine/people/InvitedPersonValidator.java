@@ -309,7 +309,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
         .telephone()
         .filter(number -> !ContactDetails.isTelephoneNumber(number))
         .ifPresent(
-            wrong ->
+            error ->
                 result.addViolation(
                     Reason.input(
                         HowToReach.TELEPHONE,

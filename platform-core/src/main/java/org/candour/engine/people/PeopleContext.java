@@ -103,8 +103,8 @@ record PeopleContext(
       return Reason.authority("Only the business unit can make this appointment.")
           .withRemedy("Ask the business unit to make it.");
     }
-    String who = Sentence.or(by.stream().map(current.register()::postName).toList());
-    return Reason.authority("This appointment can only be made by the " + who + ".")
+    String appointers = Sentence.or(by.stream().map(current.register()::postName).toList());
+    return Reason.authority("This appointment can only be made by the " + appointers + ".")
         .withRemedy(
             isBusinessUnit()
                 ? "If they have already made it, record it as a past event with that date."
@@ -141,13 +141,15 @@ record PeopleContext(
     boolean appoints =
         current.posts().keySet().stream()
             .anyMatch(post -> posts().contains(post) && isAppointingPost(post));
-    return before.founding()
-        ? checkMayBootstrap()
-        : isBusinessUnit() || appoints || commissionsReviewer()
-            ? Optional.empty()
-            : Optional.of(
-                Reason.authority("Only the business unit can manage people.")
-                    .withRemedy("Ask the business unit to record it."));
+    if (before.founding()) {
+      return checkMayBootstrap();
+    }
+    if (isBusinessUnit() || appoints || commissionsReviewer()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Reason.authority("Only the business unit can manage people.")
+            .withRemedy("Ask the business unit to record it."));
   }
 
   /** Returns whether the holder of this post may make any appointment. */

@@ -43,13 +43,14 @@ public record VacancyFinder(
   }
 
   private String places(Seat seat, int vacant) {
-    return seat.places() == 1
-        ? seatOf(seat) + " is vacant."
-        : seatOf(seat)
-            + " has "
-            + seat.places()
-            + " places, of which "
-            + Plural.count(vacant, "is vacant.", "are vacant.");
+    if (seat.places() == 1) {
+      return seatOf(seat) + " is vacant.";
+    }
+    return seatOf(seat)
+        + " has "
+        + seat.places()
+        + " places, of which "
+        + Plural.count(vacant, "is vacant.", "are vacant.");
   }
 
   private Optional<Vacancy> deputy(Seat seat) {

@@ -96,17 +96,18 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   }
 
   private Item item(StepStatus other) {
-    return new Item(
-        other.isDone() ? other.step().doneName() : other.step().taskName(),
-        other.isDone() ? State.DONE : comesFirst(other) ? State.MISSING : State.ALSO_OWED,
-        other.isDone()
-            ? Stream.concat(
-                    other.outcomeLabel().filter(label -> !label.isEmpty()).stream(),
-                    other.met().map(when -> LondonTime.format(when.day())).stream())
-                .collect(Collectors.joining(", "))
-            : "For " + other.step().owner().displayText(),
-        Optional.of(other.step().id()),
-        other.step().rule());
+    Step listed = other.step();
+    Optional<String> id = Optional.of(listed.id());
+    if (!other.isDone()) {
+      State state = comesFirst(other) ? State.MISSING : State.ALSO_OWED;
+      return new Item(
+          listed.taskName(), state, "For " + listed.owner().displayText(), id, listed.rule());
+    }
+    Optional<String> outcome = other.outcomeLabel().filter(label -> !label.isEmpty());
+    Optional<String> date = other.met().map(when -> LondonTime.format(when.day()));
+    String detail =
+        Stream.concat(outcome.stream(), date.stream()).collect(Collectors.joining(", "));
+    return new Item(listed.doneName(), State.DONE, detail, id, listed.rule());
   }
 
   private Stream<Item> waitingPeriods(StepDeadline due) {

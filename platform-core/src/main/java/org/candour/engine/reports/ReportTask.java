@@ -1,10 +1,12 @@
 package org.candour.engine.reports;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -54,25 +56,29 @@ public record ReportTask(
   /** Returns the sections of a report on a period that a person has been asked to write. */
   public static List<ReportTask> ofSections(
       Assessment assessment, List<JournalEntry> journal, PersonId person) {
-    return PeriodReportStatus.of(assessment, journal).stream()
-        .flatMap(
-            status ->
-                status.template().sections().stream()
-                    .flatMap(
-                        section ->
-                            status
-                                .outstanding(section.id())
-                                .filter(request -> request.author().equals(person))
-                                .map(
-                                    request ->
-                                        new ReportTask(
-                                            assessment.reference().orElse(""),
-                                            request.review(),
-                                            "“" + section.name() + "”",
-                                            Kind.WRITE_SECTION,
-                                            Optional.of(request.due())))
-                                .stream()))
-        .toList();
+    Optional<PeriodReportStatus> report = PeriodReportStatus.of(assessment, journal);
+    if (report.isEmpty()) {
+      return List.of();
+    }
+    String reference = assessment.reference().orElse("");
+    List<ReportTask> tasks = new ArrayList<>();
+    for (PeriodReportTemplate.Section section : report.get().template().sections()) {
+      String name = "“" + section.name() + "”";
+      report
+          .get()
+          .outstanding(section.id())
+          .filter(request -> request.author().equals(person))
+          .map(
+              request ->
+                  new ReportTask(
+                      reference,
+                      request.review(),
+                      name,
+                      Kind.WRITE_SECTION,
+                      Optional.of(request.due())))
+          .ifPresent(tasks::add);
+    }
+    return List.copyOf(tasks);
   }
 
   /** Returns a person's tasks on the releases of a review. Does not check access. */
@@ -83,27 +89,29 @@ public record ReportTask(
       String reviewId,
       PersonId person) {
     return ReleaseStatus.all(journal).stream()
+        .filter(release -> release.key().review().equals(reviewId))
+        .filter(release -> release.assignee().equals(Optional.of(person)))
         .filter(
-            status ->
-                status.key().review().equals(reviewId)
-                    && status.assignee().equals(Optional.of(person)))
-        .filter(
-            status ->
-                assessment
-                    .review(reviewId)
-                    .flatMap(review -> review.step(status.key().step()))
-                    .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
-                    .isPresent())
-        .filter(status -> RetentionStatus.ended(journal).isEmpty())
-        .map(
-            status ->
-                switch (status.stage()) {
-                  case CONFIRMED -> Kind.PUBLISH;
-                  case CHANGES_REQUESTED -> Kind.CHANGE_PUBLICATION;
-                  default -> Kind.CONFIRM_PUBLICATION;
-                })
+            release -> isRequired(release, assessment) && RetentionStatus.ended(journal).isEmpty())
+        .map(ReportTask::kindOf)
         .map(kind -> new ReportTask(reference, reviewId, "publication", kind, Optional.empty()))
         .toList();
+  }
+
+  private static boolean isRequired(ReleaseStatus release, Assessment assessment) {
+    return assessment
+        .review(release.key().review())
+        .flatMap(review -> review.step(release.key().step()))
+        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+        .isPresent();
+  }
+
+  private static Kind kindOf(ReleaseStatus release) {
+    return switch (release.stage()) {
+      case CONFIRMED -> Kind.PUBLISH;
+      case CHANGES_REQUESTED -> Kind.CHANGE_PUBLICATION;
+      default -> Kind.CONFIRM_PUBLICATION;
+    };
   }
 
   /** Returns the task that a person has on a review's report, if any. Does not check access. */

@@ -161,14 +161,14 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
   }
 
   private static Reason onHoldReason(JournalEntry hold) {
-    String what =
+    String subject =
         switch (hold.subject().kind()) {
           case CASE -> "The case";
           case PARTNERSHIP -> "This person’s record";
           default -> "The meeting";
         };
     return refusal(
-            what
+            subject
                 + " has been under a legal hold since "
                 + LondonTime.format(hold.metadata().happened().day())
                 + ", so it cannot be erased.")

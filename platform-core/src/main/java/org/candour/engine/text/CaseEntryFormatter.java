@@ -51,13 +51,12 @@ public record CaseEntryFormatter(
     EntryText text = text(entry);
     String capacity = metadata.by().capacity();
     String name = people.apply(metadata.by().person());
+    String nameAndCapacity = capacity.isEmpty() ? name : name + ", " + capacity;
     return new FormattedEntry(
         entry,
         text.title(),
         text.sentences(),
-        name.equalsIgnoreCase(capacity)
-            ? capacity
-            : name + (capacity.isEmpty() ? "" : ", " + capacity),
+        name.equalsIgnoreCase(capacity) ? capacity : nameAndCapacity,
         answers(entry),
         new CorrectedEntry(entry, history).describeCorrections(framework));
   }

@@ -21,14 +21,15 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
     if (event instanceof DaysOpened daysOpened) {
       return Optional.of("Non-working days removed: " + closedDays(daysOpened.place()));
     }
-    return event instanceof DaysAnswered daysAnswered
-        ? Optional.of(
-            (daysAnswered.agreed() ? "Change approved" : "Change rejected")
-                + ", entry "
-                + daysAnswered.place()
-                + ": "
-                + closedDays(daysAnswered.place()))
-        : Optional.empty();
+    if (event instanceof DaysAnswered daysAnswered) {
+      return Optional.of(
+          (daysAnswered.agreed() ? "Change approved" : "Change rejected")
+              + ", entry "
+              + daysAnswered.place()
+              + ": "
+              + closedDays(daysAnswered.place()));
+    }
+    return Optional.empty();
   }
 
   /** Returns the details. */
@@ -57,16 +58,16 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
    * Describes the closed days that an entry refers to, following a reopening back to its closure.
    */
   private String closedDays(long sequence) {
-    Optional<JournalEvent> what =
-        history.stream().filter(e -> e.sequence() == sequence).map(JournalEntry::event).findFirst();
-    return what.flatMap(
-            event ->
-                event instanceof DaysClosed closed
-                    ? Optional.of(days(closed))
-                    : event instanceof DaysOpened opened
-                        ? Optional.of(closedDays(opened.place()))
-                        : Optional.empty())
-        .orElse("dates not available");
+    JournalEvent event =
+        history.stream()
+            .filter(entry -> entry.sequence() == sequence)
+            .map(JournalEntry::event)
+            .findFirst()
+            .orElse(null);
+    if (event instanceof DaysClosed closed) {
+      return days(closed);
+    }
+    return event instanceof DaysOpened opened ? closedDays(opened.place()) : "dates not available";
   }
 
   private static String days(DaysClosed daysClosed) {

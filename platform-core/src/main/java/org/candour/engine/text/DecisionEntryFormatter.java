@@ -117,7 +117,7 @@ record DecisionEntryFormatter(CaseNames names) {
         .flatMap(s -> ((Step.Decision) s).escalationPath())
         .map(names.framework().escalationPaths()::get)
         .flatMap(path -> path.from(disagreementEscalated.rung(), names.assessment().facts()))
-        .flatMap(rung -> rung.owner())
+        .flatMap(level -> level.owner())
         .map(owner -> "Escalated to " + owner.name() + ".");
   }
 

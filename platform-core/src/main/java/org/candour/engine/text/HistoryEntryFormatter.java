@@ -2,6 +2,7 @@ package org.candour.engine.text;
 
 import java.util.Locale;
 import org.candour.domain.journal.HistoryEvent;
+import org.candour.domain.rule.Plural;
 
 /** Describes the entries about imported history. */
 final class HistoryEntryFormatter {
@@ -22,6 +23,6 @@ final class HistoryEntryFormatter {
   }
 
   private static String count(int number, String noun) {
-    return String.format(Locale.UK, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+    return String.format(Locale.UK, "%,d %s", number, Plural.choose(number, noun, noun + "s"));
   }
 }

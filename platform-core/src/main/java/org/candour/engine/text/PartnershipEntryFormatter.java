@@ -147,9 +147,10 @@ public record PartnershipEntryFormatter(
     }
     if (event instanceof RetentionEvent retentionEvent) {
       String whose = retentionEvent.person().map(this::name).orElse("");
-      return event instanceof RetentionEnded
-          ? "A former user’s details were erased at the end of the retention period"
-          : (event instanceof HoldPlaced ? "Legal hold placed: " : "Legal hold lifted: ") + whose;
+      if (event instanceof RetentionEnded) {
+        return "A former user’s details were erased at the end of the retention period";
+      }
+      return (event instanceof HoldPlaced ? "Legal hold placed: " : "Legal hold lifted: ") + whose;
     }
     if (event instanceof DatabaseRestored) {
       return "Restored from a backup";
@@ -202,13 +203,7 @@ public record PartnershipEntryFormatter(
     if (event instanceof PersonNamed personNamed) {
       Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.Erased());
       List<String> sentences = new ArrayList<>();
-      sentences.add(
-          name.displayText()
-              + (InvitedPerson.isProvisional(personNamed.person())
-                  ? roster.movedBy(personNamed.person()).isPresent()
-                      ? ", for a new account."
-                      : ", who was invited."
-                  : ", account ID " + personNamed.person() + "."));
+      sentences.add(name.displayText() + accountClause(personNamed.person()));
       Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
           .ifPresent(
               address ->
@@ -411,5 +406,12 @@ public record PartnershipEntryFormatter(
             e -> e.event() instanceof Corrected corrected && corrected.place() == entry.sequence())
         .filter(JournalEntry::effective)
         .findFirst();
+  }
+
+  private String accountClause(PersonId person) {
+    if (!InvitedPerson.isProvisional(person)) {
+      return ", account ID " + person + ".";
+    }
+    return roster.movedBy(person).isPresent() ? ", for a new account." : ", who was invited.";
   }
 }

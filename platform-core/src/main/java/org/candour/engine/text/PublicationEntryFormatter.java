@@ -12,12 +12,11 @@ record PublicationEntryFormatter(CaseNames names) {
           "Parts that it could not check: " + submitted.unchecked() + ".");
     }
     if (event instanceof PublicationEvent.ReleasePublished published) {
+      if (!published.reachesPublic()) {
+        return EntryText.of("Released to the agencies");
+      }
       return EntryText.of(
-          !published.reachesPublic()
-              ? "Released to the agencies"
-              : published.hosted()
-                  ? "Published on the public page"
-                  : "Published on another website");
+          published.hosted() ? "Published on the public page" : "Published on another website");
     }
     if (event instanceof PublicationEvent.ReleaseWithdrawn withdrawn) {
       return EntryText.of("Publication withdrawn" + (withdrawn.urgent() ? " urgently" : ""));

@@ -15,9 +15,9 @@ public final class EventTimeRule {
     boolean act = proposal.basis() == EntryBasis.ACT;
     String when = " You entered " + proposal.happened().displayText() + ".";
     if (proposal.happened().start().isAfter(proposal.now())) {
-      String what = act ? "The date and time" : "The date it happened";
+      String label = act ? "The date and time" : "The date it happened";
       return List.of(
-          Reason.integrity("happened", what + " must not be in the future." + when)
+          Reason.integrity("happened", label + " must not be in the future." + when)
               .withRemedy("Enter the date and time it happened."));
     }
     return act && proposal.happened().last().isBefore(proposal.now())

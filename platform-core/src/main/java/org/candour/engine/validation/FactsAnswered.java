@@ -22,7 +22,7 @@ public final class FactsAnswered {
   /** Returns the facts by id. Answers that are not valid for the fact's own field are left out. */
   public static Map<String, Value> in(JournalEvent event, Framework framework) {
     Map<String, Value> facts = new HashMap<>();
-    if (asks(event)) {
+    if (hasQuestions(event)) {
       event
           .answers()
           .forEach(
@@ -36,7 +36,7 @@ public final class FactsAnswered {
     return facts;
   }
 
-  private static boolean asks(JournalEvent event) {
+  private static boolean hasQuestions(JournalEvent event) {
     return event instanceof ReviewOpened
         || event instanceof StepDone
         || event instanceof DecisionMade

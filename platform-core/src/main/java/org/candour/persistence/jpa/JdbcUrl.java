@@ -62,9 +62,10 @@ public final class JdbcUrl {
     if (url.contains(name + "=")) {
       return url;
     }
-    return url.contains(settings)
-        ? url.replace(settings, settings + name + "=" + value + ",")
-        : url + (url.contains("?") ? "&" : "?") + settings + name + "=" + value;
+    if (url.contains(settings)) {
+      return url.replace(settings, settings + name + "=" + value + ",");
+    }
+    return url + (url.contains("?") ? "&" : "?") + settings + name + "=" + value;
   }
 
   /** Removes the database name from the URL. */

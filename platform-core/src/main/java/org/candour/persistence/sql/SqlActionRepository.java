@@ -51,11 +51,11 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   public List<ActionItem> list(
       PartnershipId partnership, ActionAccessScope scope, ActionFilter filter) {
     List<Object> values = new ArrayList<>();
-    String theirs = assignedToCaller(scope, values);
+    String assigned = assignedToCaller(scope, values);
     values.add(partnership.value());
     return sql.query(
         "select a.*, c.reference, "
-            + theirs
+            + assigned
             + " as theirs from case_action a join review_case c"
             + " on c.partnership = a.partnership and c.id = a.case_id where a.partnership = ? and "
             + matches(filter, scope, values)
@@ -143,7 +143,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
             row.getString("action"),
             row.getString("kind"),
             row.getString("agency"),
-            Optional.of(row.getString("person")).filter(who -> !who.isEmpty()).map(PersonId::new),
+            Optional.of(row.getString("person")).filter(id -> !id.isEmpty()).map(PersonId::new),
             row.getObject("last_day", java.time.LocalDate.class),
             State.valueOf(row.getString("state").toUpperCase(Locale.ROOT))),
         row.getBoolean("theirs"));

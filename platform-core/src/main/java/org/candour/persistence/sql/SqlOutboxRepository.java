@@ -28,26 +28,26 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     sql.insert(
         "outbox (partnership, id, person, kind, subject, about, occurrence, put_at, mail, tries,"
             + " next_at, state, why, callback)",
-        rows.stream()
-            .map(
-                row ->
-                    List.of(
-                        partnership.value(),
-                        row.id(),
-                        row.person().value(),
-                        row.kind(),
-                        row.subject(),
-                        row.about(),
-                        row.occurrence(),
-                        SqlTimestamps.forStorage(row.queuedAt()),
-                        row.mail(),
-                        row.attempts(),
-                        SqlTimestamps.forStorage(row.nextAt()),
-                        code(row.state()),
-                        row.failureCode(),
-                        row.webhookId()))
-            .toList(),
+        rows.stream().map(row -> columns(partnership, row)).toList(),
         " on duplicate key update id = id"); // a duplicate notification is ignored
+  }
+
+  private static List<?> columns(PartnershipId partnership, OutboxRow row) {
+    return List.of(
+        partnership.value(),
+        row.id(),
+        row.person().value(),
+        row.kind(),
+        row.subject(),
+        row.about(),
+        row.occurrence(),
+        SqlTimestamps.forStorage(row.queuedAt()),
+        row.mail(),
+        row.attempts(),
+        SqlTimestamps.forStorage(row.nextAt()),
+        code(row.state()),
+        row.failureCode(),
+        row.webhookId());
   }
 
   @Override
@@ -135,8 +135,8 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
 
   /** Batches one user's pending rows into a message that takes the id of the first. */
   private List<OutboxRow> assembleNext(PartnershipId partnership, Ready ready) {
-    return sql
-        .query(
+    List<String> next =
+        sql.query(
             "select o.person from outbox o join person w on w.partnership = o.partnership and"
                 + " w.person = o.person where o.partnership = ? and o.state = 'waiting' and o.mail"
                 + " = '' group by o.person, w.daily having (w.daily = 0 and (max(o.put_at) <= ? or"
@@ -147,20 +147,18 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
                 partnership.value(),
                 SqlTimestamps.forComparison(ready.quiet()),
                 SqlTimestamps.forComparison(ready.longest()),
-                SqlTimestamps.forComparison(ready.daily())))
-        .stream()
-        .findFirst()
-        .map(
-            person ->
-                sql.query(
-                    "select * from outbox where "
-                        + WAITING
-                        + "= '' and person = ? order by id for update skip locked",
-                    SqlOutboxRepository::row,
-                    List.of(partnership.value(), person)))
-        .filter(found -> !found.isEmpty())
-        .map(found -> markAttempted(found, found.get(0).id()))
-        .orElse(List.of());
+                SqlTimestamps.forComparison(ready.daily())));
+    if (next.isEmpty()) {
+      return List.of();
+    }
+    List<OutboxRow> waiting =
+        sql.query(
+            "select * from outbox where "
+                + WAITING
+                + "= '' and person = ? order by id for update skip locked",
+            SqlOutboxRepository::row,
+            List.of(partnership.value(), next.get(0)));
+    return waiting.isEmpty() ? List.of() : markAttempted(waiting, waiting.get(0).id());
   }
 
   private static List<OutboxRow> markAttempted(List<OutboxRow> rows, String mail) {

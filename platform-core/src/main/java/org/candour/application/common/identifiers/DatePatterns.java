@@ -100,8 +100,9 @@ final class DatePatterns {
     if (day <= ORDINALS.size()) {
       return "(?<![\\p{L}-]|ty )" + ORDINALS.get(day - 1);
     }
-    return day == 30
-        ? "thirtieth"
-        : (day > 30 ? "thirty" : "twenty") + "[ -]?" + ORDINALS.get(day % 10 - 1);
+    if (day == 30) {
+      return "thirtieth";
+    }
+    return (day > 30 ? "thirty" : "twenty") + "[ -]?" + ORDINALS.get(day % 10 - 1);
   }
 }

@@ -51,11 +51,11 @@ public final class AppointmentRowMapper {
    *
    * @param kind {@code post}, {@code seat}, {@code deputy} or {@code agency}
    * @param body the body, for a seat
-   * @param what the post or seat id
+   * @param postOrSeat the post or seat id
    */
   public static Holding of(
-      String kind, String agency, Optional<String> body, Optional<String> what) {
-    String held = what.orElse("");
+      String kind, String agency, Optional<String> body, Optional<String> postOrSeat) {
+    String held = postOrSeat.orElse("");
     return switch (kind) {
       case POST -> new HoldsPost(held);
       case REVIEW_ROLE -> new HoldsReviewRole(held, body.orElse(""));
@@ -70,9 +70,16 @@ public final class AppointmentRowMapper {
     if (holding instanceof HoldsReviewRole) {
       return REVIEW_ROLE;
     }
-    return holding instanceof HoldsPost
-        ? POST
-        : holding instanceof HoldsSeat ? SEAT : holding instanceof Deputises ? DEPUTY : AGENCY;
+    if (holding instanceof HoldsPost) {
+      return POST;
+    }
+    if (holding instanceof HoldsSeat) {
+      return SEAT;
+    }
+    if (holding instanceof Deputises) {
+      return DEPUTY;
+    }
+    return AGENCY;
   }
 
   /** Returns the body id for a seat, or the commission for a role in one review. */

@@ -43,12 +43,12 @@ public final class ExpectedAppointmentRows {
 
   /** Describes a row, for reporting a mismatch. */
   public static String describe(AppointmentRow row) {
-    String what =
+    String description =
         row.kind()
             + row.body().map(" "::concat).orElse("")
             + row.holding().map(" "::concat).orElse("");
     return "“"
-        + what
+        + description
         + "” of “"
         + row.person().value()
         + "” for “"

@@ -83,13 +83,13 @@ public final class RefusalEntry {
     stamp.putObject("by").put("person", refusal.person().value());
     stamp.put("framework", newest.framework());
     stamp.put("calendar", newest.calendar());
-    ObjectNode what = entry.putObject("what");
-    what.put("kind", KIND);
-    what.put("operation", refusal.operation());
-    refusal.about().ifPresent(about -> what.put(about.indexOf('/') < 0 ? CASE : MEETING, about));
-    ArrayNode rules = what.putArray("rules");
+    ObjectNode event = entry.putObject("what");
+    event.put("kind", KIND);
+    event.put("operation", refusal.operation());
+    refusal.about().ifPresent(about -> event.put(about.indexOf('/') < 0 ? CASE : MEETING, about));
+    ArrayNode rules = event.putArray("rules");
     refusal.ruleIds().forEach(rules::add);
-    what.put("stale", refusal.stale());
+    event.put("stale", refusal.stale());
     try {
       return JournalFormat.JSON.writeValueAsBytes(entry);
     } catch (JsonProcessingException e) {
@@ -99,21 +99,21 @@ public final class RefusalEntry {
 
   /** Parses the refusal from a stored entry. */
   public static RefusalRow read(StoredEntry link) {
-    JsonNode what = what(link);
+    JsonNode event = eventOf(link);
     List<String> rules = new ArrayList<>();
-    what.path("rules").forEach(rule -> rules.add(rule.asText()));
+    event.path("rules").forEach(rule -> rules.add(rule.asText()));
     return new RefusalRow(
         link.person(),
         link.happenedFrom(),
-        what.path("operation").asText(),
-        Optional.ofNullable(what.get(CASE))
-            .or(() -> Optional.ofNullable(what.get(MEETING)))
+        event.path("operation").asText(),
+        Optional.ofNullable(event.get(CASE))
+            .or(() -> Optional.ofNullable(event.get(MEETING)))
             .map(JsonNode::asText),
         rules,
-        what.path("stale").asBoolean());
+        event.path("stale").asBoolean());
   }
 
-  private static JsonNode what(StoredEntry link) {
+  private static JsonNode eventOf(StoredEntry link) {
     try {
       return JournalFormat.JSON.readTree(link.content().array()).path("what");
     } catch (IOException e) {

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.body.frequency.ExpectedOccurrence.State;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.CalendarCycle;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
@@ -74,7 +75,6 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
 
   @Override
   public String displayText() {
-    String times = atLeast == 1 ? "once" : atLeast == 2 ? "twice" : atLeast + " times";
-    return "at least " + times + " in each " + called;
+    return "at least " + Plural.times(atLeast) + " in each " + called;
   }
 }

@@ -33,7 +33,8 @@ public record ExpectedOccurrence(State state, LocalDate by, String message) {
 
   /** Creates an occurrence that is not yet done: overdue, scheduled or open. */
   static ExpectedOccurrence pending(LocalDate by, LocalDate today, boolean set, String message) {
-    State state = by.isBefore(today) ? State.OVERDUE : set ? State.SET : State.OPEN;
+    State inTime = set ? State.SET : State.OPEN;
+    State state = by.isBefore(today) ? State.OVERDUE : inTime;
     return new ExpectedOccurrence(
         state,
         by,

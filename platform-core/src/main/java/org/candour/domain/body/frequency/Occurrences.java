@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
 
 /**
  * The completed and scheduled occurrences of one recurring meeting or duty.
@@ -77,7 +78,7 @@ public record Occurrences(
     public static final Labels DUTY = new Labels("time", "times", "done");
 
     String count(int number) {
-      return number + " " + (number == 1 ? one : many);
+      return Plural.count(number, one, many);
     }
   }
 

@@ -92,10 +92,11 @@ public record CastingVote(
     if (poll.chair().isEmpty()) {
       return Optional.of("No chair is recorded, so there is no casting vote.");
     }
-    return poll.present().stream().anyMatch(attendee -> mayCast(attendee, poll.chair().get()))
-        ? Optional.empty()
-        : Optional.of(
-            "The chair is not " + (electorate.inRoomOnly() ? "in the room" : "present") + ".");
+    if (poll.present().stream().anyMatch(attendee -> mayCast(attendee, poll.chair().get()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The chair is not " + (electorate.inRoomOnly() ? "in the room" : "present") + ".");
   }
 
   private boolean mayCast(Attendee attendee, PersonId chair) {

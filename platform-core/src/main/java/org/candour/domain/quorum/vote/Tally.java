@@ -58,13 +58,13 @@ record Tally(Headcount counted, Map<PersonId, CountedVote> cast, List<Reason> re
   /** Summarises the count, such as "3 for, 1 against (A Name), 1 abstained." */
   String summary() {
     List<String> against = names(Ballot.NO);
-    String who = against.isEmpty() ? "" : " (" + Sentence.and(against) + ")";
+    String opponents = against.isEmpty() ? "" : " (" + Sentence.and(against) + ")";
     int abstained = count(Ballot.ABSTAIN);
     return count(Ballot.AYE)
         + " for, "
         + against.size()
         + " against"
-        + who
+        + opponents
         + (abstained == 0 ? "" : ", " + abstained + " abstained")
         + ".";
   }

@@ -2,9 +2,9 @@ package org.candour.persistence;
 
 import org.candour.persistence.jpa.JdbcUrl;
 
-/** Opens the store outside the server, for tests and benchmarks. */
-public final class StandaloneStoreFactory {
-  private StandaloneStoreFactory() {}
+/** Opens the store outside the server, for tests. */
+public final class TestStoreFactory {
+  private TestStoreFactory() {}
 
   /**
    * Opens the store as the runtime user, with its own connection pool. Missing settings are added
