@@ -82,10 +82,12 @@ record EventOrderValidator(ReviewStatus review) {
     Optional<EventTime> when =
         Optional.ofNullable(corrected.answers().get(Corrected.HAPPENED)).flatMap(v -> v.moment());
     Optional<JournalEvent> event =
-        caseFile.journal().asOf(context.assessment().knownAt()).known().stream()
-            .filter(k -> k.sequence() == corrected.place() && k.isActive())
-            .map(KnownEntry::event)
-            .findFirst();
+        caseFile
+            .journal()
+            .asOf(context.assessment().knownAt())
+            .find(corrected.place())
+            .filter(KnownEntry::isActive)
+            .map(KnownEntry::event);
     if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || event.isEmpty()) {
       return;
     }
@@ -215,7 +217,7 @@ record EventOrderValidator(ReviewStatus review) {
                 .toList());
   }
 
-  private static List<Reason> later(String what, EventTime when, List<StepStatus> dependants) {
+  private static List<Reason> later(String subject, EventTime when, List<StepStatus> dependants) {
     return dependants.stream()
         .filter(s -> s.state() == StepStatus.State.MET)
         .filter(s -> s.met().map(m -> m.last().isBefore(when.start())).orElse(false))
@@ -224,7 +226,7 @@ record EventOrderValidator(ReviewStatus review) {
             s ->
                 Reason.integrity(
                         Corrected.HAPPENED,
-                        what
+                        subject
                             + " cannot be after "
                             + quoted(s)
                             + ", which follows it and was on "

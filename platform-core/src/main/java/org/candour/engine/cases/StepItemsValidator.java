@@ -40,20 +40,20 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
 
   /** A step can be closed without a record for each person only with a reason. */
   private void validatePeople(Step step, String option, ForEach list) {
-    boolean empty = Contacts.of(caseFile.journal().known()).in(list).isEmpty();
+    boolean empty = Contacts.of(caseFile.journal()).in(list).isEmpty();
     boolean explained =
         step instanceof Step.Obligation duty
             && duty.answers().stream().skip(1).anyMatch(answer -> answer.id().equals(option));
     if (!(empty && explained)) {
-      String who = list == ForEach.PRACTITIONER ? "practitioner" : "family member";
+      String noun = list == ForEach.PRACTITIONER ? "practitioner" : "family member";
       result.addNewRequirement(
           Reason.of(
                   step.rule().at(Enforcement.REFUSE_UNLESS_REASON),
                   empty
-                      ? "No " + who + " has been listed."
-                      : "This has not been recorded for every " + who + ".")
+                      ? "No " + noun + " has been listed."
+                      : "This has not been recorded for every " + noun + ".")
               .withRemedy("Record it for each person on the family contact page."),
-          Gaps.WITHOUT_CONTACTS + who + ".");
+          Gaps.WITHOUT_CONTACTS + noun + ".");
     }
   }
 }

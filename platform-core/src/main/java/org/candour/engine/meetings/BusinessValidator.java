@@ -262,9 +262,7 @@ record BusinessValidator(
   }
 
   private Optional<KnownEntry> target(Corrected corrected) {
-    return bodyFile.journal().known().stream()
-        .filter(entry -> entry.sequence() == corrected.place())
-        .findFirst();
+    return bodyFile.journal().find(corrected.place());
   }
 
   private Optional<MeetingStatus> meeting(String id) {
@@ -310,9 +308,10 @@ record BusinessValidator(
         meeting.chair().equals(Optional.of(person())), "the chair of the meeting");
   }
 
-  private void requireBusinessUnitOr(boolean permitted, String who) {
+  private void requireBusinessUnitOr(boolean permitted, String others) {
     if (!permitted && !authority.isBusinessUnit(person())) {
-      result.addViolation(Reason.authority("Only the business unit or " + who + " can do this."));
+      result.addViolation(
+          Reason.authority("Only the business unit or " + others + " can do this."));
     }
   }
 

@@ -16,6 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.calendar.ClosureValidator;
 import org.candour.engine.calendar.Closures;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
 /**
@@ -49,7 +50,8 @@ record PeopleContext(
   /** Returns the roster as it would be without one entry. */
   Roster without(long sequence) {
     return Roster.of(
-        people.journal().stream().filter(e -> e.sequence() != sequence).toList(), Instant.MAX);
+        Journal.of(people.journal().stream().filter(e -> e.sequence() != sequence).toList()),
+        Instant.MAX);
   }
 
   boolean isCaller(PersonId person) {
@@ -101,8 +103,8 @@ record PeopleContext(
       return Reason.authority("Only the business unit can make this appointment.")
           .withRemedy("Ask the business unit to make it.");
     }
-    String who = Sentence.or(by.stream().map(current.register()::postName).toList());
-    return Reason.authority("This appointment can only be made by the " + who + ".")
+    String appointers = Sentence.or(by.stream().map(current.register()::postName).toList());
+    return Reason.authority("This appointment can only be made by the " + appointers + ".")
         .withRemedy(
             isBusinessUnit()
                 ? "If they have already made it, record it as a past event with that date."
@@ -139,13 +141,15 @@ record PeopleContext(
     boolean appoints =
         current.posts().keySet().stream()
             .anyMatch(post -> posts().contains(post) && isAppointingPost(post));
-    return before.founding()
-        ? checkMayBootstrap()
-        : isBusinessUnit() || appoints || commissionsReviewer()
-            ? Optional.empty()
-            : Optional.of(
-                Reason.authority("Only the business unit can manage people.")
-                    .withRemedy("Ask the business unit to record it."));
+    if (before.founding()) {
+      return checkMayBootstrap();
+    }
+    if (isBusinessUnit() || appoints || commissionsReviewer()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Reason.authority("Only the business unit can manage people.")
+            .withRemedy("Ask the business unit to record it."));
   }
 
   /** Returns whether the holder of this post may make any appointment. */

@@ -28,6 +28,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.validation.Journal;
 
 /**
  * Describes a case's entries in its framework's terms.
@@ -50,13 +51,12 @@ public record CaseEntryFormatter(
     EntryText text = text(entry);
     String capacity = metadata.by().capacity();
     String name = people.apply(metadata.by().person());
+    String nameAndCapacity = capacity.isEmpty() ? name : name + ", " + capacity;
     return new FormattedEntry(
         entry,
         text.title(),
         text.sentences(),
-        name.equalsIgnoreCase(capacity)
-            ? capacity
-            : name + (capacity.isEmpty() ? "" : ", " + capacity),
+        name.equalsIgnoreCase(capacity) ? capacity : nameAndCapacity,
         answers(entry),
         new CorrectedEntry(entry, history).describeCorrections(framework));
   }
@@ -67,7 +67,8 @@ public record CaseEntryFormatter(
 
   private EntryText text(JournalEntry entry) {
     if (entry.event() instanceof ContactEvent contact) {
-      return new ContactEntryFormatter(names(frameworkOf(entry)), history).text(contact);
+      return new ContactEntryFormatter(names(frameworkOf(entry)), Journal.of(history))
+          .text(contact);
     }
     return entry.event() instanceof FamilyEvent event
         ? FamilyEntryFormatter.text(event, history)
