@@ -63,7 +63,10 @@ import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
 import org.candour.engine.Northshire;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.family.Family;
+import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedEntry;
 import org.junit.jupiter.api.DisplayName;
@@ -389,23 +392,26 @@ class CaseEntryDescriptionsTest {
             new WorkingCalendar("england-and-wales", 1, Map.of(), LocalDate.of(2027, 12, 31)),
             new Appointments(List.of()));
     TenantUser user = new TenantUser(Northshire.FIRST.partnership(), MO);
+    Assessment assessment = Engine.assess(caseFile, NOW, NOW);
     return new CaseView(
         new Caller(user, "Mo Field", List.of(), Set.of(), true, false, Northshire.FIRST),
         "case-1",
         "NS-1",
         "A case",
         Northshire.FIRST,
-        Engine.assess(caseFile, NOW, NOW),
+        new FrameworkHistory(List.of(Northshire.FIRST)),
+        assessment,
         entries,
         List.of(),
         Map.of("mo", "Mo Field", "ash", "Ash Ford"),
         List.of(),
-        List.of(),
-        Set.of(),
-        Set.of(),
-        List.of(),
-        List.of(),
-        new CaseView.AccessManagement(false, 0),
+        Family.of(entries, assessment.knownAt()).withFacts(assessment.facts(), Northshire.FIRST),
+        new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Permissions(
+            List.copyOf(AssignedTask.all(assessment)),
+            List.of(),
+            Set.of(),
+            new CaseView.AccessManagement(false, 0)),
         "");
   }
 

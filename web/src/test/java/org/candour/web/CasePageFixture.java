@@ -60,6 +60,7 @@ import org.candour.engine.access.PaperStatus;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.family.Family;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
@@ -412,17 +413,14 @@ public final class CasePageFixture {
         all.history(),
         all.meetings(),
         all.names(),
-        all.unseen(),
-        all.withheld(),
-        all.partly(),
-        all.answered(),
-        theirs,
-        List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
         all.papers(),
-        all.toDeclare(),
-        all.limited(),
         all.family(),
-        all.accessManagement(),
+        all.restrictions(),
+        new CaseView.Permissions(
+            theirs,
+            List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
+            all.permissions().authorOnly(),
+            all.accessManagement()),
         all.tag());
   }
 
@@ -439,17 +437,19 @@ public final class CasePageFixture {
         "T-2026-0001",
         "Child <F>",
         framework,
+        new FrameworkHistory(List.of(framework)),
         assessment,
         history,
         List.of(),
         Map.of("team-member", "A. O'Neill"),
-        List.of(),
-        List.of(),
-        Set.of(),
-        Set.of(),
         papers,
-        List.of(),
-        new CaseView.AccessManagement(false, 0),
+        Family.of(history, assessment.knownAt()).withFacts(assessment.facts(), framework),
+        new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Permissions(
+            List.copyOf(AssignedTask.all(assessment)),
+            List.of(),
+            Set.of(),
+            new CaseView.AccessManagement(false, 0)),
         "tag");
   }
 

@@ -28,6 +28,8 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.family.Family;
+import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -139,17 +141,20 @@ public final class PathwayCaseFixture {
         "ES-2026-0001",
         "Case ES-2026-0001",
         framework,
+        new FrameworkHistory(List.of(framework)),
         visible.assessment(),
         visible.journal(),
         List.of(),
         Map.of(),
-        visible.unseen(),
         List.of(),
-        Set.of(),
-        Set.of(),
-        List.of(),
-        List.of(),
-        new CaseView.AccessManagement(false, 0),
+        Family.of(visible.journal(), visible.assessment().knownAt())
+            .withFacts(visible.assessment().facts(), framework),
+        new CaseView.Restrictions(visible.unseen(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Permissions(
+            List.copyOf(AssignedTask.all(visible.assessment())),
+            List.of(),
+            Set.of(),
+            new CaseView.AccessManagement(false, 0)),
         "tag");
   }
 

@@ -96,7 +96,7 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
             .map(text -> "recommendation-" + nextNumber(Recommended.class))
             .or(agreeActions::recommendation);
     Map<String, Value> parts = new HashMap<>();
-    agreeActions.recommends().ifPresent(what -> parts.putAll(text(Recommended.TEXT, what)));
+    agreeActions.recommends().ifPresent(text -> parts.putAll(text(Recommended.TEXT, text)));
     agreeActions.how().ifPresent(how -> parts.putAll(text(Recommended.HOW, how)));
     agreeActions
         .recommends()

@@ -34,30 +34,36 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         command,
         options,
         Optional.empty(),
-        context ->
-            toResult(
-                context.request(),
-                followedUp(context, new CaseCommandHandler(context).refer(command))),
-        where -> view(user, where));
+        context -> create(context, command),
+        reference -> view(user, reference));
+  }
+
+  private CommandRunner.Written<CaseView> create(
+      CommandContext context, ReferralCommand.Refer command) {
+    CaseCommandHandler.UpdatedCase created =
+        followedUp(context, new CaseCommandHandler(context).refer(command));
+    return new CommandRunner.Written<>(
+        viewOf(context.request(), created), created.row().reference());
   }
 
   /** Executes a command on a case. */
   public Outcome<CaseView> execute(
       TenantUser user, String reference, CaseCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          RequestContext.OpenedCase opened = context.openCase(reference);
-          if (context.isStale(command, opened.journal().head())) {
-            throw new RollbackException(
-                new Outcome.Changed<>(currentView(context.request(), opened)));
-          }
-          return toResult(context.request(), apply(context, opened, command));
-        },
-        where -> view(user, where));
+        (context, opened) -> applyIfCurrent(context, opened, command),
+        () -> view(user, reference));
+  }
+
+  private CaseView applyIfCurrent(
+      CommandContext context, RequestContext.OpenedCase opened, CaseCommand command) {
+    if (context.isStale(command, opened.journal().head())) {
+      throw new RollbackException(new Outcome.Changed<>(currentView(context.request(), opened)));
+    }
+    return viewOf(context.request(), apply(context, opened, command));
   }
 
   /**
@@ -70,13 +76,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
             reference,
             submission.hasKey(),
             request -> prepare(request, reference, submission),
-            where ->
-                view(user, where)
-                    .map(
-                        view ->
-                            submission.wantsCase()
-                                ? Receipt.of(view)
-                                : new Receipt(view.tag(), Optional.empty())));
+            stored -> view(user, stored).map(submission::receipt));
     // The command was rolled back, so it could not log the access.
     return outcome instanceof Outcome.Changed
         ? reread(user, reference, view -> new Outcome.Changed<>(Receipt.of(view)))
@@ -92,21 +92,28 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
     return new CommandRunner.Prepared<>(
         parsed.command(),
         parsed.options(),
-        context -> {
-          CommandContext.requireDeclarations(opened);
-          if (context.isStale(parsed.command(), opened.journal().head())) {
-            throw new RollbackException(new Outcome.Changed<>(Receipt.of(opened.journal().head())));
-          }
-          CaseCommandHandler.UpdatedCase updated = apply(context, opened, parsed.command());
-          return new CommandRunner.Written<>(
-              submission.wantsCase() ? withCase(request, updated) : Receipt.of(updated.head()),
-              opened.row().reference());
-        });
+        context ->
+            new CommandRunner.Written<>(
+                applySubmitted(context, opened, parsed.command(), submission.wantsCase()),
+                opened.row().reference()));
+  }
+
+  private Receipt applySubmitted(
+      CommandContext context,
+      RequestContext.OpenedCase opened,
+      CaseCommand command,
+      boolean wantsCase) {
+    CommandContext.requireDeclarations(opened);
+    if (context.isStale(command, opened.journal().head())) {
+      throw new RollbackException(new Outcome.Changed<>(Receipt.of(opened.journal().head())));
+    }
+    CaseCommandHandler.UpdatedCase updated = apply(context, opened, command);
+    return wantsCase ? withCase(context.request(), updated) : Receipt.of(updated.head());
   }
 
   private static Receipt withCase(RequestContext request, CaseCommandHandler.UpdatedCase updated) {
     request.accessLog().logAccess(request.caller(), ReadKind.CASE, updated.row().id());
-    return Receipt.of(toResult(request, updated).result());
+    return Receipt.of(viewOf(request, updated));
   }
 
   private CaseCommandHandler.UpdatedCase apply(
@@ -127,16 +134,11 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         updated.row(), now.journal().entries(), now.assessment(), now.journal().head());
   }
 
-  private static CommandRunner.Written<CaseView> toResult(
-      RequestContext request, CaseCommandHandler.UpdatedCase grown) {
-    CaseView view =
-        new CaseViewBuilder(request)
-            .ofCase(
-                grown.row().id(),
-                new PartnershipData.StoredJournal(grown.entries(), grown.head()),
-                grown.assessment(),
-                grown.assessment());
-    return new CommandRunner.Written<>(view, grown.row().reference());
+  private static CaseView viewOf(RequestContext request, CaseCommandHandler.UpdatedCase updated) {
+    PartnershipData.StoredJournal journal =
+        new PartnershipData.StoredJournal(updated.entries(), updated.head());
+    return new CaseViewBuilder(request)
+        .ofCase(updated.row().id(), journal, updated.assessment(), updated.assessment());
   }
 
   private <T> Outcome<T> reread(

@@ -19,6 +19,10 @@ import org.candour.proof.ByteString;
  */
 public record CaseSubmission(
     Function<Framework, Parsed> parser, boolean hasKey, boolean wantsCase) {
+  Receipt receipt(CaseView view) {
+    return wantsCase ? Receipt.of(view) : new Receipt(view.tag(), Optional.empty());
+  }
+
   /** The command with its options. */
   public record Parsed(CaseCommand command, CommandOptions options) {}
 

@@ -10,10 +10,13 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
@@ -23,6 +26,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * A case as shown to a user.
@@ -31,17 +35,8 @@ import org.candour.engine.validation.Journal;
  * @param framework the framework version that the newest review uses
  * @param frameworks all framework versions
  * @param names the names of the people mentioned in the entries, by person id
- * @param unseen the parts omitted because the viewer may not see them yet
- * @param withheld the reasons that answers are redacted from visible entries
- * @param partly the sequence numbers of the redacted entries
- * @param answered the sequence numbers of answers that only their authors may correct
- * @param theirs the available actions that are assigned to the viewer
- * @param reportOnly those of them that the viewer can only report once their owners have done them
  * @param papers the papers of the case's reviews, with who may see each
- * @param toDeclare the declarations the viewer must make before any of the case is shown
- * @param limited the reviews that this person does not read in full
  * @param family the subject, family and household, with the details that the viewer may see
- * @param accessManagement the viewer's permissions to manage access to the case
  * @param tag the version tag, which changes with every entry and is sent back for optimistic
  *     locking
  */
@@ -56,78 +51,90 @@ public record CaseView(
     List<JournalEntry> history,
     List<MeetingLink> meetings,
     Map<String, String> names,
-    List<HiddenStep> unseen,
-    List<Reason> withheld,
-    Set<Long> partly,
-    Set<Long> answered,
-    List<AssignedTask> theirs,
-    List<AssignedTask> reportOnly,
     List<PaperStatus> papers,
-    List<CaseAccessRules.Declaration> toDeclare,
-    Set<String> limited,
     Family family,
-    AccessManagement accessManagement,
+    Restrictions restrictions,
+    Permissions permissions,
     String tag) {
   public CaseView {
-    limited = Set.copyOf(limited);
     history = Journal.of(history);
-    unseen = List.copyOf(unseen);
-    withheld = List.copyOf(withheld);
-    partly = Set.copyOf(partly);
-    answered = Set.copyOf(answered);
-    theirs = LazyList.orCopy(theirs);
-    reportOnly = LazyList.orCopy(reportOnly);
     papers = List.copyOf(papers);
-    toDeclare = List.copyOf(toDeclare);
   }
 
-  /** Creates a view for a user who may record every task. */
-  public CaseView(
-      Caller caller,
-      String id,
-      String reference,
-      String title,
-      Framework framework,
-      Assessment assessment,
-      List<JournalEntry> history,
-      List<MeetingLink> meetings,
-      Map<String, String> names,
+  /**
+   * What is kept from the viewer.
+   *
+   * @param unseen the parts omitted because they may not see them yet
+   * @param withheld the reasons that answers are redacted from visible entries
+   * @param redacted the sequence numbers of those entries
+   * @param toDeclare the declarations they must make before any of the case is shown
+   * @param limited the reviews that they do not read in full
+   */
+  public record Restrictions(
       List<HiddenStep> unseen,
       List<Reason> withheld,
-      Set<Long> partly,
-      Set<Long> answered,
-      List<PaperStatus> papers,
+      Set<Long> redacted,
       List<CaseAccessRules.Declaration> toDeclare,
-      AccessManagement keeping,
-      String tag) {
-    this(
-        caller,
-        id,
-        reference,
-        title,
-        framework,
-        new FrameworkHistory(List.of(framework)),
-        assessment,
-        history,
-        meetings,
-        names,
-        unseen,
-        withheld,
-        partly,
-        answered,
-        List.copyOf(AssignedTask.all(assessment)),
-        List.of(),
-        papers,
-        toDeclare,
-        Set.of(),
-        Family.of(history, assessment.knownAt()).withFacts(assessment.facts(), framework),
-        keeping,
-        tag);
+      Set<String> limited) {
+    public Restrictions {
+      unseen = List.copyOf(unseen);
+      withheld = List.copyOf(withheld);
+      redacted = Set.copyOf(redacted);
+      toDeclare = List.copyOf(toDeclare);
+      limited = Set.copyOf(limited);
+    }
+  }
+
+  /**
+   * What the viewer may do.
+   *
+   * @param assignedTasks the available actions that are assigned to them
+   * @param reportOnly those that they can only report once their owners have done them
+   * @param authorOnly the sequence numbers of answers that only their authors may correct
+   */
+  public record Permissions(
+      List<AssignedTask> assignedTasks,
+      List<AssignedTask> reportOnly,
+      Set<Long> authorOnly,
+      AccessManagement accessManagement) {
+    public Permissions {
+      assignedTasks = LazyList.orCopy(assignedTasks);
+      reportOnly = LazyList.orCopy(reportOnly);
+      authorOnly = Set.copyOf(authorOnly);
+    }
+  }
+
+  public List<HiddenStep> unseen() {
+    return restrictions.unseen();
+  }
+
+  public List<Reason> withheld() {
+    return restrictions.withheld();
+  }
+
+  public Set<Long> partly() {
+    return restrictions.redacted();
+  }
+
+  public List<CaseAccessRules.Declaration> toDeclare() {
+    return restrictions.toDeclare();
+  }
+
+  public Set<String> limited() {
+    return restrictions.limited();
+  }
+
+  public List<AssignedTask> theirs() {
+    return permissions.assignedTasks();
+  }
+
+  public AccessManagement accessManagement() {
+    return permissions.accessManagement();
   }
 
   /** Whether this person reads a review in full, with its returns, packs and deliberations. */
   public boolean reads(String review) {
-    return !limited.contains(review);
+    return !limited().contains(review);
   }
 
   /** Whether this person reads no review in full, and so sees only their own part in the case. */
@@ -145,12 +152,20 @@ public record CaseView(
 
   /** Returns whether the offered action is assigned to the viewer. */
   public boolean isTheirs(String review, Offer offer) {
-    return theirs.contains(new AssignedTask(review, offer.step(), offer.act()));
+    return theirs().contains(new AssignedTask(review, offer.step(), offer.act()));
   }
 
   /** Returns whether the viewer can only report the offered action, rather than take it. */
   public boolean isReportOnly(String review, Offer offer) {
-    return reportOnly.contains(new AssignedTask(review, offer.step(), offer.act()));
+    return permissions.reportOnly().contains(new AssignedTask(review, offer.step(), offer.act()));
+  }
+
+  /** Whether the offer is to book a meeting, and the viewer can do so now. */
+  public boolean canBookMeeting(String review, Offer offer) {
+    return offer.act() == Offer.Act.PLAN_MEETING
+        && offer.open()
+        && isTheirs(review, offer)
+        && !caller.closed();
   }
 
   /** Returns a formatter for the case's entries that shows people by name. */
@@ -181,12 +196,69 @@ public record CaseView(
       String item,
       String review,
       String step,
-      org.candour.domain.time.EventTime startsAt,
+      EventTime startsAt,
       Optional<String> closed,
       boolean concluded) {}
 
   /** Whether the reader may close the case as opened by mistake, or reopen it. */
   public boolean canSetAside() {
     return caller.inBusinessUnit();
+  }
+
+  /** Whether the reader may withdraw the notice that the case was opened by mistake. */
+  public boolean canReopen() {
+    return canSetAside() && erased().isEmpty();
+  }
+
+  /** Whether the reader may close the case now as opened by mistake. */
+  public boolean canSetAsideNow() {
+    return canSetAside() && assessment.mistake().isEmpty();
+  }
+
+  /**
+   * Whether the reader has the right to correct an entry. Its author and the business unit have,
+   * except that a scrutineer's note and an answer to a decision can be corrected only by their
+   * author.
+   */
+  public boolean canCorrect(JournalEntry entry) {
+    if (erased().isPresent()) {
+      return false;
+    }
+    boolean own = entry.metadata().by().person().equals(caller.user().person());
+    if (entry.event() instanceof ScrutinyEvent.ScrutinyNoted) {
+      return own && caller.scrutineer();
+    }
+    return own || (caller.inBusinessUnit() && !permissions.authorOnly().contains(entry.sequence()));
+  }
+
+  /** Whether the reader may confirm or dispute the record of a meeting. */
+  public boolean canRespondTo(Sitting sitting) {
+    return caller.inBusinessUnit() || attended(sitting);
+  }
+
+  /**
+   * Whether the reader is asked to check an entry: they were at its meeting, or can give the
+   * confirmation that it awaits.
+   */
+  public boolean isAskedToConfirm(JournalEntry entry) {
+    return entry
+        .event()
+        .basedOnSitting()
+        .filter(
+            sitting -> attended(sitting) || (caller.inBusinessUnit() && awaitsConfirmation(entry)))
+        .isPresent();
+  }
+
+  /** Whether an entry takes effect only once the record of its meeting is confirmed. */
+  public boolean awaitsConfirmation(JournalEntry entry) {
+    return Journal.of(history)
+        .find(entry.sequence())
+        .filter(KnownEntry::awaitsConfirmation)
+        .isPresent();
+  }
+
+  private boolean attended(Sitting sitting) {
+    return sitting.present().stream()
+        .anyMatch(attendee -> attendee.person().equals(caller.user().person()));
   }
 }

@@ -47,6 +47,19 @@ public record CaseViewBuilder(RequestContext request) {
     PersonId person = request.person();
     VisibleCase visible = Engine.visibleTo(caseFile, whole, current, person);
     Assessment assessment = visible.assessment();
+    CaseView.Restrictions restrictions =
+        new CaseView.Restrictions(
+            visible.unseen(),
+            visible.withheld(),
+            visible.partly(),
+            visible.toDeclare(),
+            visible.limited());
+    CaseView.Permissions permissions =
+        new CaseView.Permissions(
+            new LazyList<>(() -> List.copyOf(Engine.assignedTasks(caseFile, assessment, person))),
+            new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
+            personalStatements(visible.journal()),
+            accessManagement(caseFile, current));
     return new CaseView(
         request.caller(),
         id,
@@ -60,21 +73,14 @@ public record CaseViewBuilder(RequestContext request) {
             ? links(id).stream().filter(link -> isSeen(link, visible)).toList()
             : List.of(),
         request.data().names(),
-        visible.unseen(),
-        visible.withheld(),
-        visible.partly(),
-        answered(visible.journal()),
-        new LazyList<>(() -> List.copyOf(Engine.assignedTasks(caseFile, assessment, person))),
-        new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
         visible.papers(),
-        visible.toDeclare(),
-        visible.limited(),
         visible.family().withFacts(assessment.facts(), framework(assessment)),
-        accessManagement(caseFile, current),
+        restrictions,
+        permissions,
         JournalWriter.tag(journal.head()).hex());
   }
 
-  private Set<Long> answered(List<JournalEntry> journal) {
+  private Set<Long> personalStatements(List<JournalEntry> journal) {
     return journal.stream()
         .filter(
             entry ->
@@ -86,13 +92,13 @@ public record CaseViewBuilder(RequestContext request) {
 
   private CaseView.AccessManagement accessManagement(CaseFile caseFile, Assessment current) {
     PersonId by = request.person();
-    boolean answers = Engine.decidesAccessRequests(caseFile, current, by);
+    boolean decidesRequests = Engine.decidesAccessRequests(caseFile, current, by);
     return new CaseView.AccessManagement(
-        answers
+        decidesRequests
             || (Engine.mayDeclareConflicts(caseFile, current, by)
                 && Engine.visibility(caseFile, current, by).reads(ReviewType.OF_CASE))
             || namesRepresentatives(caseFile, current),
-        answers ? Engine.access(caseFile).waiting().size() : 0);
+        decidesRequests ? Engine.access(caseFile).waiting().size() : 0);
   }
 
   /** Returns whether the caller may name representatives for any agency in the case. */

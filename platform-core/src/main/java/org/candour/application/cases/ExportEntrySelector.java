@@ -63,14 +63,16 @@ public record ExportEntrySelector(CaseView view, Optional<JournalEntry> decision
   }
 
   public static String review(JournalEvent event) {
-    return event instanceof DecisionMade decisionMade
-        ? decisionMade.review()
-        : event instanceof DisagreementSettled settled ? settled.review() : "";
+    if (event instanceof DecisionMade decisionMade) {
+      return decisionMade.review();
+    }
+    return event instanceof DisagreementSettled settled ? settled.review() : "";
   }
 
   public static String step(JournalEvent event) {
-    return event instanceof DecisionMade decisionMade
-        ? decisionMade.step()
-        : event instanceof DisagreementSettled settled ? settled.step() : "";
+    if (event instanceof DecisionMade decisionMade) {
+      return decisionMade.step();
+    }
+    return event instanceof DisagreementSettled settled ? settled.step() : "";
   }
 }

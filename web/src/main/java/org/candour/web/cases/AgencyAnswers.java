@@ -1,7 +1,6 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Step;
@@ -37,23 +36,23 @@ public record AgencyAnswers(String title, String href, List<Row> rows) {
   }
 
   private static Row row(String agency, StepStatus status, Framework framework) {
-    Map<String, String> answers = status.byAgency();
-    String answer = answers.get(agency);
-    return new Row(
-        FrameworkNames.agency(framework, agency),
-        answer == null
-            ? new Badge(Badge.Look.REST, status.overtaken() ? "Not received" : "Outstanding")
-            : new Badge(Badge.Look.DONE, label(status.step(), answer)));
+    String name = FrameworkNames.agency(framework, agency);
+    String answer = status.byAgency().get(agency);
+    if (answer == null) {
+      return new Row(
+          name, new Badge(Badge.Look.REST, status.overtaken() ? "Not received" : "Outstanding"));
+    }
+    return new Row(name, new Badge(Badge.Look.DONE, label(status.step(), answer)));
   }
 
   private static String label(Step step, String answer) {
-    String word = answer.isEmpty() ? "Received" : answer;
+    String fallback = answer.isEmpty() ? "Received" : answer;
     return step instanceof Step.Obligation duty
         ? duty.answers().stream()
             .filter(o -> o.id().equals(answer))
             .map(o -> o.label())
             .findFirst()
-            .orElse(word)
-        : word;
+            .orElse(fallback)
+        : fallback;
   }
 }

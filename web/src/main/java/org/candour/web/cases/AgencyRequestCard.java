@@ -13,6 +13,7 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -114,10 +115,10 @@ public record AgencyRequestCard(
     if (day.equals(today)) {
       return timed ? by + "today" : "Reply today";
     }
-    return by
-        + (day.equals(today.plusDays(1))
-            ? "tomorrow"
-            : (timed ? "on " : "") + CaseDates.full(day, today));
+    if (day.equals(today.plusDays(1))) {
+      return by + "tomorrow";
+    }
+    return by + (timed ? "on " : "") + CaseDates.full(day, today);
   }
 
   private static String needed(ReturnView request) {
@@ -131,17 +132,17 @@ public record AgencyRequestCard(
             && (questions == 0 || chronologies.stream().anyMatch(ask -> ask.rule().isPresent()));
     List<String> parts = new ArrayList<>();
     if (questions > 0) {
-      parts.add("answer " + (questions == 1 ? "1 question" : "up to " + questions + " questions"));
+      parts.add(
+          "answer " + Plural.choose(questions, "1 question", "up to " + questions + " questions"));
     }
     if (chronologyExpected) {
       parts.add("give a chronology of your contact");
     }
-    return parts.isEmpty()
-        ? "Tell us whether your service has been involved. You can attach files."
-        : Sentence.capitalise(Sentence.and(parts))
-            + (chronologies.isEmpty() || chronologyExpected
-                ? ""
-                : ". You can also add dated events")
-            + ". You can save as you go.";
+    if (parts.isEmpty()) {
+      return "Tell us whether your service has been involved. You can attach files.";
+    }
+    String optional =
+        chronologies.isEmpty() || chronologyExpected ? "" : ". You can also add dated events";
+    return Sentence.capitalise(Sentence.and(parts)) + optional + ". You can save as you go.";
   }
 }

@@ -23,7 +23,7 @@ public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
         head, rows(page), Pager.of(page, head.base() + Urls.of("readings") + "?page="));
   }
 
-  private static String what(ListRows.AccessLogRow row) {
+  private static String describe(ListRows.AccessLogRow row) {
     return row.kind().displayText() + (row.part().isEmpty() ? "" : ": " + row.part());
   }
 
@@ -36,7 +36,7 @@ public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
                     new AtInstant(r.at()).displayText(),
                     r.name(),
                     r.capacity(),
-                    what(r),
+                    describe(r),
                     r.refused()))
         .toList();
   }

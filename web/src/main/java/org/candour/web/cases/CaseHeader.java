@@ -64,7 +64,7 @@ public record CaseHeader(
     }
 
     private static String withdraw(CaseView view, String base, OpenedByMistake openedByMistake) {
-      return view.caller().inBusinessUnit() && view.erased().isEmpty()
+      return view.canReopen()
           ? base
               + Urls.of("history", Long.toString(openedByMistake.sequence()), "correct")
               + "?field="
@@ -105,31 +105,18 @@ public record CaseHeader(
         CaseTab.links(view, base, activeTab),
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
-        caller.inBusinessUnit() && view.assessment().mistake().isEmpty()
-            ? base + "/set-aside"
-            : "");
+        view.canSetAsideNow() ? base + "/set-aside" : "");
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
-  public CaseHeader withDuplicateLink(Predicate<String> opens) {
-    boolean leads = !mistake.instead().isEmpty() && opens.test(mistake.instead());
-    String cases = base.substring(0, base.lastIndexOf('/'));
-    return leads
-        ? new CaseHeader(
-            reference,
-            title,
-            identity,
-            base,
-            tabs,
-            new Mistake(
-                mistake.message(),
-                mistake.why(),
-                mistake.instead(),
-                cases + Urls.of(mistake.instead()),
-                mistake.withdraw()),
-            erased,
-            setAside)
-        : this;
+  public CaseHeader withDuplicateLink(Predicate<String> canOpen) {
+    if (mistake.instead().isEmpty() || !canOpen.test(mistake.instead())) {
+      return this;
+    }
+    String href = base.substring(0, base.lastIndexOf('/')) + Urls.of(mistake.instead());
+    Mistake linked =
+        new Mistake(mistake.message(), mistake.why(), mistake.instead(), href, mistake.withdraw());
+    return new CaseHeader(reference, title, identity, base, tabs, linked, erased, setAside);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */
@@ -176,17 +163,13 @@ public record CaseHeader(
   /** Returns the layout of a subpage of a case. */
   public static Page subpage(CaseView view, String title) {
     Caller caller = view.caller();
-    return view.assessment()
-        .matter()
-        .map(
-            matter ->
-                Page.of(caller, MenuSection.BUSINESS, title)
-                    .withBreadcrumbs(
-                        Link.to(
-                            "Business",
-                            Urls.of("p", caller.user().partnership().value(), "business")),
-                        Link.to(view.title(), url(caller, view.reference()))))
-        .orElseGet(() -> subpage(caller, view.reference(), view.title(), title));
+    if (view.assessment().matter().isEmpty()) {
+      return subpage(caller, view.reference(), view.title(), title);
+    }
+    Link business =
+        Link.to("Business", Urls.of("p", caller.user().partnership().value(), "business"));
+    return Page.of(caller, MenuSection.BUSINESS, title)
+        .withBreadcrumbs(business, Link.to(view.title(), url(caller, view.reference())));
   }
 
   /** Returns the layout of a subpage when only the case's reference and title are available. */

@@ -22,7 +22,7 @@ import org.candour.web.common.Urls;
  * @param searchPager pages by form when there is a text, which must stay out of URLs
  * @param sheetLabel says whether the spreadsheet has every page
  * @param sheet the URL of the spreadsheet download
- * @param inBusinessUnit whether the user is in the business unit
+ * @param canManageCases whether to link to subject access and retention
  */
 public record CaseListPage(
     String base,
@@ -36,7 +36,7 @@ public record CaseListPage(
     List<String> notSearched,
     String sheet,
     String sheetLabel,
-    boolean inBusinessUnit) {
+    boolean canManageCases) {
   /**
    * One case.
    *
@@ -71,7 +71,7 @@ public record CaseListPage(
         base,
         text,
         CaseListFilters.of(caller, filter),
-        page.rows().stream().map(r -> row(r, base, caller.inBusinessUnit(), now)).toList(),
+        page.rows().stream().map(r -> row(r, base, caller.canSeeNamesInLists(), now)).toList(),
         Pager.of(page, base + "/cases?" + CaseListFilters.query(filter) + "page="),
         FormPager.of(results.longerList()),
         results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
@@ -79,7 +79,7 @@ public record CaseListPage(
         results.notSearched(),
         base + "/spreadsheets/cases?" + spreadsheetQuery(page.rows(), text, filter),
         onlyThisPage ? "Download this page as a spreadsheet" : "Download as a spreadsheet",
-        caller.inBusinessUnit());
+        caller.canManageCases());
   }
 
   private static Link link(SearchResults.MeetingMatch match, String base) {
@@ -144,13 +144,12 @@ public record CaseListPage(
         .toList();
   }
 
-  private static Row row(ListRows.CaseRow row, String base, boolean runs, Instant now) {
-    boolean named = runs && !row.subject().isEmpty();
+  private static Row row(ListRows.CaseRow row, String base, boolean showsNames, Instant now) {
+    boolean named = showsNames && !row.subject().isEmpty();
+    String initials = row.subject().isEmpty() ? "" : " (" + row.subject() + ")";
     Optional<Instant> due = row.nextDue();
     return new Row(
-        named
-            ? row.subject()
-            : row.title() + (row.subject().isEmpty() ? "" : " (" + row.subject() + ")"),
+        named ? row.subject() : row.title() + initials,
         named ? row.reference() : "",
         base + Urls.of("cases", row.reference()),
         row.found().map(ListRows.Found::title).orElse(""),

@@ -22,7 +22,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     CasePageFactory pages = new CasePageFactory(view);
     List<Link> notices = new ArrayList<>();
     for (StepsPage.Recorded recorded : pages.recordsToConfirm()) {
-      notices.add(Link.to("Confirm or dispute: " + recorded.what(), recorded.href()));
+      notices.add(Link.to("Confirm or dispute: " + recorded.title(), recorded.href()));
     }
     view.assessment().reviews().stream()
         .filter(review -> view.reads(review.review()))

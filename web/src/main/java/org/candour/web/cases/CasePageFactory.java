@@ -10,11 +10,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.text.CaseEntryFormatter;
-import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
@@ -93,30 +90,12 @@ public record CasePageFactory(CaseView view) {
         confirmationUrl(entry));
   }
 
-  /** Returns the sequence numbers of the entries that await confirmation. */
-  private Set<Long> awaitingConfirmation() {
-    return Journal.of(view.history()).known().stream()
-        .filter(KnownEntry::awaitsConfirmation)
-        .map(KnownEntry::sequence)
-        .collect(Collectors.toSet());
-  }
-
   /**
    * Returns the URL for confirming a meeting record, if the user attended or may confirm it;
    * otherwise empty.
    */
   private String confirmationUrl(JournalEntry entry) {
-    PersonId person = caller().user().person();
-    boolean asked =
-        entry
-            .event()
-            .basedOnSitting()
-            .filter(
-                sitting ->
-                    (caller().inBusinessUnit() && awaitingConfirmation().contains(entry.sequence()))
-                        || sitting.present().stream().anyMatch(a -> a.person().equals(person)))
-            .isPresent();
-    return asked
+    return view.isAskedToConfirm(entry)
         ? CaseHeader.url(caller(), view.reference())
             + Urls.of("history", Long.toString(entry.sequence()), "meeting")
         : "";
@@ -133,8 +112,8 @@ public record CasePageFactory(CaseView view) {
   }
 
   private String correctionUrl(JournalEntry entry) {
-    CorrectableEntry amended = new CorrectableEntry(view, entry);
-    return amended.mayBeCorrectedBy(caller()) ? amended.href(caller()) : "";
+    CorrectableEntry correctable = new CorrectableEntry(view, entry);
+    return correctable.mayBeCorrected() ? correctable.href() : "";
   }
 
   private Instant now() {

@@ -18,7 +18,6 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
-import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.common.Urls;
 
@@ -54,12 +53,17 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
     return new CorrectedEntry(entry, view.history());
   }
 
-  /**
-   * Whether the caller may correct the entry. Its author and the business unit may, except that a
-   * scrutineer's note and an answer to a decision can be corrected only by their author.
-   */
+  /** Whether the entry can be corrected, and the reader has the right to do so. */
+  public boolean mayBeCorrected() {
+    return isCorrectableKind() && !corrected().withdrawn() && view.canCorrect(entry);
+  }
+
+  /** The same for a caller, who must be the reader of the view. */
   public boolean mayBeCorrectedBy(Caller caller) {
-    boolean own = entry.metadata().by().person().equals(caller.user().person());
+    return caller.equals(view.caller()) && mayBeCorrected();
+  }
+
+  private boolean isCorrectableKind() {
     return !NOTHING_TO_CORRECT.contains(entry.event().getClass())
         && !(entry.event() instanceof FamilyEvent)
         && !(entry.event() instanceof ScrutinyAuditEvent)
@@ -68,12 +72,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
         && !(entry.event() instanceof ContactEvent.ContactDetailsRecorded)
         && !(entry.event() instanceof ContactEvent.FamilyContactNamed)
         && !(entry.event() instanceof CommissionEvent.ReviewerAppointed)
-        && !(entry.event() instanceof CommissionEvent.ReviewerRemoved)
-        && !corrected().withdrawn()
-        && view.erased().isEmpty()
-        && (entry.event() instanceof ScrutinyEvent.ScrutinyNoted
-            ? own && caller.scrutineer()
-            : own || (caller.inBusinessUnit() && !view.answered().contains(entry.sequence())));
+        && !(entry.event() instanceof CommissionEvent.ReviewerRemoved);
   }
 
   /** Whether the entry's answers may be changed. Otherwise it is withdrawn and recorded again. */
@@ -93,8 +92,8 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
   }
 
   /** Returns the URL of the correction form. */
-  String href(Caller caller) {
-    return CaseHeader.url(caller, view.reference())
+  String href() {
+    return CaseHeader.url(view.caller(), view.reference())
         + Urls.of("history", Long.toString(entry.sequence()), "correct");
   }
 }

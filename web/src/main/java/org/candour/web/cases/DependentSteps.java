@@ -47,13 +47,17 @@ public record DependentSteps(CaseView view) {
   }
 
   private boolean isSupersededDecision(JournalEntry entry) {
-    Optional<String> option =
-        entry.event() instanceof DecisionMade made
-            ? Optional.of(made.option())
-            : entry.event() instanceof DisagreementSettled settled
-                ? Optional.of(settled.option())
-                : Optional.empty();
+    Optional<String> option = decidedOption(entry);
     return option.isPresent() && !status(entry).flatMap(StepStatus::outcome).equals(option);
+  }
+
+  private static Optional<String> decidedOption(JournalEntry entry) {
+    if (entry.event() instanceof DecisionMade made) {
+      return Optional.of(made.option());
+    }
+    return entry.event() instanceof DisagreementSettled settled
+        ? Optional.of(settled.option())
+        : Optional.empty();
   }
 
   private Optional<StepStatus> status(JournalEntry entry) {

@@ -13,7 +13,7 @@ public final class EntryErasurePolicy {
 
   /** Whether the caller is in the business unit and the entry still holds personal data. */
   public static boolean canErase(Caller caller, JournalEntry entry) {
-    return caller.inBusinessUnit()
+    return caller.canErase()
         && entry.event().answers().values().stream().anyMatch(EntryErasurePolicy::isErasable);
   }
 

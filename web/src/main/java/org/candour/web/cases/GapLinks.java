@@ -14,7 +14,7 @@ final class GapLinks {
   /** Returns that page for the business unit, and the entry in the history for anyone else. */
   static String url(CaseView view, String base, Gaps.Gap gap) {
     return remedy(base, gap)
-        .filter(page -> view.caller().inBusinessUnit())
+        .filter(page -> view.caller().canManageCases())
         .orElse(base + "/history#entry-" + gap.entry().sequence());
   }
 

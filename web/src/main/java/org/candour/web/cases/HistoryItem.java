@@ -18,9 +18,9 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
    * @param correct corrects the entry
    * @param erase erases its personal data
    * @param proof downloads the proof of a decision
-   * @param displayText lets an attendee confirm or dispute the meeting record
+   * @param confirm lets an attendee confirm or dispute the meeting record
    */
-  public record Links(String correct, String erase, String proof, String displayText) {
+  public record Links(String correct, String erase, String proof, String confirm) {
     /** Creates the links of an entry that is not based on a meeting. */
     public Links(String correct, String erase, String proof) {
       this(correct, erase, proof, "");

@@ -43,7 +43,7 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
               "Start a different type of review about the same person.",
               base + "/reviews/open"));
     }
-    if (view.caller().inBusinessUnit()) {
+    if (view.caller().canErase()) {
       options.add(
           new Option(
               "Retention and legal holds",

@@ -9,7 +9,7 @@ import org.candour.domain.body.Body;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.common.Urls;
 
@@ -31,26 +31,23 @@ public record MeetingBooking(
   /** Returns the bookings that the user may make in a case. */
   public static List<MeetingBooking> all(CaseView view) {
     return view.assessment().reviews().stream()
-        .flatMap(
-            review ->
-                Stream.concat(
-                        review.offers().stream()
-                            .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.open())
-                            .filter(
-                                offer ->
-                                    view.isTheirs(review.review(), offer)
-                                        && !view.caller().closed())
-                            .flatMap(offer -> review.step(offer.step()).stream()),
-                        review.steps().stream().filter(step -> mayBookProgressMeeting(view, step)))
-                    .map(step -> of(view, review.review(), step)))
+        .flatMap(review -> bookableSteps(view, review).map(step -> of(view, review.review(), step)))
         .toList();
+  }
+
+  private static Stream<StepStatus> bookableSteps(CaseView view, ReviewStatus review) {
+    Stream<StepStatus> decisions =
+        review.offers().stream()
+            .filter(offer -> view.canBookMeeting(review.review(), offer))
+            .flatMap(offer -> review.step(offer.step()).stream());
+    return Stream.concat(
+        decisions, review.steps().stream().filter(step -> mayBookProgressMeeting(view, step)));
   }
 
   private static boolean mayBookProgressMeeting(CaseView view, StepStatus step) {
     return step.state() == StepStatus.State.OPEN
         && meetingBody(view, step).isPresent()
-        && view.caller().inBusinessUnit()
-        && !view.caller().closed();
+        && view.caller().canBookMeetings();
   }
 
   /** Returns the name of the body whose meeting completes a duty. */

@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -31,9 +32,9 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
     if (step.items().makesPlan()) {
       return List.of(
           new PlanSummary(
-              count(plan.recommendations().size(), "recommendation")
+              Plural.count(plan.recommendations().size(), "recommendation")
                   + " and "
-                  + count(plan.actions().size(), "action"),
+                  + Plural.count(plan.actions().size(), "action"),
               List.of(),
               PlanRequirements.of(step, PlanRequirements.agreeingOption(step), plan).stream()
                   .map(Reason::message)
@@ -41,30 +42,19 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
               url));
     }
     if (step.items().reportsOnActions()) {
-      return List.of(
-          new PlanSummary(
-              plan.actions().stream()
-                      .filter(action -> action.state() == ActionStatus.State.ACCEPTED)
-                      .count()
-                  + " of "
-                  + count(plan.actions().size(), "action")
-                  + " completed",
-              plan.actions().stream()
-                  .filter(action -> action.isOverdue(LondonTime.dayOf(view.assessment().about())))
-                  .map(
-                      action ->
-                          "Overdue: "
-                              + action.description().displayText()
-                              + " ("
-                              + action
-                                  .person()
-                                  .map(person -> PersonNames.nameOf(view.names(), person) + ", ")
-                                  .orElse("")
-                              + FrameworkNames.agency(view.framework(), action.agency())
-                              + ")")
-                  .toList(),
-              List.of(),
-              url));
+      LocalDate today = LondonTime.dayOf(view.assessment().about());
+      long completed =
+          plan.actions().stream()
+              .filter(action -> action.state() == ActionStatus.State.ACCEPTED)
+              .count();
+      List<String> overdue =
+          plan.actions().stream()
+              .filter(action -> action.isOverdue(today))
+              .map(action -> describeOverdue(view, action))
+              .toList();
+      String heading =
+          completed + " of " + Plural.count(plan.actions().size(), "action") + " completed";
+      return List.of(new PlanSummary(heading, overdue, List.of(), url));
     }
     return step.items().isFor(StepItems.ForEach.UNCHANGED_RESULT)
         ? List.of(
@@ -76,29 +66,28 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
         : List.of();
   }
 
+  private static String describeOverdue(CaseView view, ActionStatus action) {
+    String person =
+        action.person().map(id -> PersonNames.nameOf(view.names(), id) + ", ").orElse("");
+    String agency = FrameworkNames.agency(view.framework(), action.agency());
+    return "Overdue: " + action.description().displayText() + " (" + person + agency + ")";
+  }
+
   private static Stream<String> unchanged(ActionPlan plan, ActionStatus action) {
+    String recommendation =
+        action
+            .recommendation()
+            .flatMap(plan::recommendation)
+            .map(
+                found ->
+                    "Recommendation: " + Sentence.withFullStop(found.text().displayText()) + " ")
+            .orElse("");
+    String subject =
+        recommendation + "Action: " + Sentence.withFullStop(action.description().displayText());
     return action.impact().checks().stream()
         .reduce((earlier, later) -> later)
         .filter(check -> check.result() == ActionPlanEvent.ImpactChecked.Result.UNCHANGED)
-        .map(
-            check ->
-                action
-                        .recommendation()
-                        .flatMap(plan::recommendation)
-                        .map(
-                            found ->
-                                "Recommendation: "
-                                    + Sentence.withFullStop(found.text().displayText())
-                                    + " ")
-                        .orElse("")
-                    + "Action: "
-                    + Sentence.withFullStop(action.description().displayText())
-                    + " The check found: "
-                    + check.evidence().displayText())
+        .map(check -> subject + " The check found: " + check.evidence().displayText())
         .stream();
-  }
-
-  private static String count(int number, String noun) {
-    return Plural.count(number, noun);
   }
 }

@@ -19,8 +19,6 @@ import org.candour.web.common.Urls;
 /**
  * View model of one review on the steps page.
  *
- * @param basis the framework and version that it uses, as text
- * @param agency the referring agency; empty if the reader may not know it
  * @param whole whether the reader sees the review in full
  * @param noLongerNeeded the tasks that a decision overtook
  * @param ended when and how it ended; empty while it is open
@@ -30,9 +28,7 @@ import org.candour.web.common.Urls;
 public record ReviewPanel(
     String id,
     String type,
-    String basis,
-    String opened,
-    String agency,
+    Origin origin,
     boolean whole,
     List<DeadlineView> deadlines,
     List<DeadlineView> met,
@@ -45,17 +41,25 @@ public record ReviewPanel(
     List<ReasonView> prohibited,
     List<PaperLine> papers) {
 
+  /**
+   * How the review came about.
+   *
+   * @param basis the framework and version that it uses, as text
+   * @param agency the referring agency; empty if the reader may not know it
+   */
+  public record Origin(String basis, String opened, String agency) {}
+
   /** A completed step and its date, or the reason why it counts as answered without a response. */
   public record Finished(String name, String outcome, String when) {}
 
   static ReviewPanel of(ReviewStatus review, CaseView view, String base, Instant now) {
     String here = base + Urls.of("reviews", review.review());
+    String agency =
+        review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency());
     return new ReviewPanel(
         review.type().isOfCase() ? "case" : review.review(),
         review.type().name(),
-        basis(review, view),
-        review.opened().displayText(),
-        review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency()),
+        new Origin(basis(review, view), review.opened().displayText(), agency),
         view.reads(review.review()),
         deadlines(review, now, StepDeadline::isOpen),
         deadlines(review, now, d -> !d.isOpen()),

@@ -11,8 +11,8 @@ import org.candour.web.common.ReasonView;
 /**
  * View model of all steps of a case, by review, with their prerequisites and outcomes.
  *
- * @param itself the panel for the case's own duties, which belong to no review; empty if there are
- *     none
+ * @param caseDuties the panel for the case's own duties, which belong to no review; empty if there
+ *     are none
  * @param findings what needs another look after a correction or a breach
  * @param recorded the meeting records that the user can confirm or dispute
  * @param unseen the reasons why some entries are withheld from the user for now
@@ -22,22 +22,23 @@ public record StepsPage(
     List<ReasonView> findings,
     List<Recorded> recorded,
     List<ReviewPanel> reviews,
-    List<ReviewPanel> itself,
+    List<ReviewPanel> caseDuties,
     List<ReasonView> unseen) {
   /** A meeting record and the URL for confirming or disputing it. */
-  public record Recorded(String what, String href) {}
+  public record Recorded(String title, String href) {}
 
   /** Describes the dated deadlines whose responsible role is vacant, in one sentence per role. */
-  public List<String> unassignedReason() {
-    Map<String, List<String>> left = new LinkedHashMap<>();
-    Stream.concat(itself.stream(), reviews.stream())
+  public List<String> unassignedTasks() {
+    Map<String, List<String>> tasksByRole = new LinkedHashMap<>();
+    Stream.concat(caseDuties.stream(), reviews.stream())
         .flatMap(review -> review.deadlines().stream())
         .filter(due -> !due.unassignedReason().isEmpty() && !due.day().isEmpty())
         .forEach(
             due ->
-                left.computeIfAbsent(due.responsibleParty(), owes -> new ArrayList<>())
+                tasksByRole
+                    .computeIfAbsent(due.responsibleParty(), role -> new ArrayList<>())
                     .add("“" + due.name() + "”"));
-    return left.entrySet().stream()
+    return tasksByRole.entrySet().stream()
         .map(
             entry ->
                 Sentence.and(entry.getValue().stream().distinct().toList())

@@ -8,7 +8,7 @@ import java.util.List;
 public record TimelineBar(
     String look,
     List<Label> name,
-    Label words,
+    Label status,
     int x,
     int y,
     int width,

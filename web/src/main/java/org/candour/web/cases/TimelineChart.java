@@ -76,6 +76,9 @@ public record TimelineChart(
 
   /** Returns the SVG text anchor that keeps a label away from the nearest edge. */
   private static String anchor(int x) {
-    return x > WIDTH - 90 ? "end" : x < LABELS + 90 ? "start" : "middle";
+    if (x > WIDTH - 90) {
+      return "end";
+    }
+    return x < LABELS + 90 ? "start" : "middle";
   }
 }

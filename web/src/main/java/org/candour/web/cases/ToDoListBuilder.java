@@ -22,9 +22,9 @@ import org.candour.web.common.Urls;
 /**
  * Builds the list of tasks that the user can do now in a review, each with its URL.
  *
- * @param here the base URL of the review's steps
+ * @param stepsUrl the base URL of the review's steps
  */
-public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant now) {
+public record ToDoListBuilder(ReviewStatus review, CaseView view, String stepsUrl, Instant now) {
 
   List<ToDo> list() {
     return Stream.concat(
@@ -101,7 +101,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
    */
   private boolean atMeeting(Offer offer) {
     boolean settles = offer.act() == Act.SETTLE_DISAGREEMENT;
-    return (offer.act() == Act.DECIDE || (settles && view.caller().inBusinessUnit()))
+    return (offer.act() == Act.DECIDE || (settles && view.caller().canManageMeetings()))
         && review
             .step(offer.step())
             .flatMap(s -> s.takenBy(view.assessment().facts()))
@@ -173,7 +173,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
   private ToDo anotherMeeting(Offer offer) {
     return new ToDo(
         offer.label().replaceFirst("^Book a meeting", "Book another meeting"),
-        here + Urls.of(offer.step(), code(offer)),
+        stepsUrl + Urls.of(offer.step(), code(offer)),
         "",
         new Badge(Badge.Look.REST, "If needed"));
   }
@@ -204,23 +204,16 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
 
   /** The business unit completes a step that requests returns by sending the request. */
   private String href(Offer offer, Optional<StepStatus> step) {
-    return step.filter(
-            status ->
-                offer.act() == Act.DO
-                    && view.caller().inBusinessUnit()
-                    && status.state() == StepStatus.State.OPEN)
-        .flatMap(status -> returnsToRequest(status))
-        .map(
-            returns ->
-                CaseHeader.url(view.caller(), view.reference())
-                    + Urls.of("reviews", review.review(), "agencies")
-                    + "?step="
-                    + Urls.encode(returns))
-        .orElseGet(
-            () ->
-                here
-                    + Urls.of(
-                        offer.step(), answersForAgency(offer, step) ? "return" : code(offer)));
+    Optional<String> returns =
+        step.filter(status -> offer.act() == Act.DO && status.state() == StepStatus.State.OPEN)
+            .flatMap(ToDoListBuilder::returnsToRequest);
+    if (returns.isPresent() && view.caller().canManageCases()) {
+      return CaseHeader.url(view.caller(), view.reference())
+          + Urls.of("reviews", review.review(), "agencies")
+          + "?step="
+          + Urls.encode(returns.get());
+    }
+    return stepsUrl + Urls.of(offer.step(), answersForAgency(offer, step) ? "return" : code(offer));
   }
 
   /** Returns the step that this one requests, or this one if it has yet to be put to any agency. */
@@ -237,7 +230,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
    */
   private boolean answersForAgency(Offer offer, Optional<StepStatus> step) {
     return offer.act() == Act.DO
-        && !view.caller().inBusinessUnit()
+        && !view.caller().canActForOthers()
         && !review.type().isOfCase()
         && step.filter(s -> s.step().owner() instanceof Owner.ByAgency).isPresent();
   }

@@ -82,7 +82,7 @@ class CaseOverviewTest {
       String html = html(view, page);
 
       assertThat(html.split("class=\"govuk-button(?! govuk-button--)", -1))
-          .hasSize(page.next().size() + 1);
+          .hasSize(page.tasks().next().size() + 1);
       assertThat(page.clock()).hasSizeLessThan(2);
       assertThat(page.stages()).filteredOn(s -> s.state().equals("current")).hasSizeLessThan(2);
       assertThat(html).doesNotContain("Invented <b>", "$view");
@@ -94,8 +94,8 @@ class CaseOverviewTest {
     for (CasePageFixture fixture : withOverdueReturns()) {
       CasePage page = page(fixture.view(), null);
 
-      assertThat(page.next().get(0).name()).isEqualTo("Chase 3 overdue returns");
-      assertThat(page.next().get(0).href().split("&chase=", -1)).hasSize(4);
+      assertThat(page.tasks().next().get(0).name()).isEqualTo("Chase 3 overdue returns");
+      assertThat(page.tasks().next().get(0).href().split("&chase=", -1)).hasSize(4);
       assertThat(page.returns().get(0).heading()).endsWith("0 of 3 received");
       assertThat(html(fixture.view(), page))
           .contains("01632 960 412", ">Chase<", ">Add a contact<");

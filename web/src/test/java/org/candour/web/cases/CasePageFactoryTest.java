@@ -273,17 +273,15 @@ class CasePageFactoryTest {
             view.reference(),
             view.title(),
             view.framework(),
+            view.frameworks(),
             view.assessment(),
             view.history(),
             view.meetings(),
             view.names(),
-            view.unseen(),
-            view.withheld(),
-            view.partly(),
-            view.answered(),
             List.of(draft),
-            view.toDeclare(),
-            view.accessManagement(),
+            view.family(),
+            view.restrictions(),
+            view.permissions(),
             view.tag());
     String page = papersPage(drafted);
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
@@ -297,6 +295,7 @@ class CasePageFactoryTest {
         view.reference(),
         view.title(),
         view.framework(),
+        view.frameworks(),
         view.assessment(),
         view.history(),
         List.of(
@@ -311,13 +310,10 @@ class CasePageFactoryTest {
                 Optional.empty(),
                 false)),
         view.names(),
-        view.unseen(),
-        view.withheld(),
-        view.partly(),
-        view.answered(),
         view.papers(),
-        view.toDeclare(),
-        view.accessManagement(),
+        view.family(),
+        view.restrictions(),
+        view.permissions(),
         view.tag());
   }
 

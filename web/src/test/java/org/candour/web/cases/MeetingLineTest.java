@@ -32,17 +32,15 @@ class MeetingLineTest {
             view.reference(),
             view.title(),
             view.framework(),
+            view.frameworks(),
             view.assessment(),
             view.history(),
             List.of(link),
             view.names(),
-            view.unseen(),
-            view.withheld(),
-            view.partly(),
-            view.answered(),
             view.papers(),
-            view.toDeclare(),
-            view.accessManagement(),
+            view.family(),
+            view.restrictions(),
+            view.permissions(),
             view.tag());
     return MeetingLine.next(booked, CasePageFixture.NOW);
   }

@@ -291,17 +291,10 @@ class PublicationPagesTest {
         history,
         view.meetings(),
         view.names(),
-        view.unseen(),
-        view.withheld(),
-        view.partly(),
-        view.answered(),
-        view.theirs(),
-        view.reportOnly(),
         view.papers(),
-        view.toDeclare(),
-        view.limited(),
         view.family(),
-        view.accessManagement(),
+        view.restrictions(),
+        view.permissions(),
         view.tag());
   }
 }

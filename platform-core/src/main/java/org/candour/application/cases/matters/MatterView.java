@@ -102,13 +102,18 @@ public record MatterView(
         given.title().orElse(type.name()),
         matter.opened(),
         open,
-        assessment.mistake().isPresent()
-            ? "Opened by mistake"
-            : open ? progress.phase().orElse("Open") : "Closed",
+        status(assessment, progress, open),
         answers,
         given.scores(type),
         progress.nextTask(),
         actions);
+  }
+
+  private static String status(Assessment assessment, ReviewProgress progress, boolean open) {
+    if (assessment.mistake().isPresent()) {
+      return "Opened by mistake";
+    }
+    return open ? progress.phase().orElse("Open") : "Closed";
   }
 
   /** Returns the latest answer to a question as text, or an empty string. */
@@ -136,8 +141,10 @@ public record MatterView(
       return Optional.empty();
     }
     int change = scores.get(index).value() - scores.get(index - 1).value();
-    return Optional.of(
-        change > 0 ? Direction.UP : change < 0 ? Direction.DOWN : Direction.UNCHANGED);
+    if (change == 0) {
+      return Optional.of(Direction.UNCHANGED);
+    }
+    return Optional.of(change > 0 ? Direction.UP : Direction.DOWN);
   }
 
   /** Returns the due date of the next task, if it has one. */

@@ -1,7 +1,5 @@
 package org.candour.web.cases.corrections;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,13 +11,14 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
@@ -27,29 +26,30 @@ import org.candour.web.cases.DependentSteps;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.DateWarnings;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.form.Question.Pick;
 
 /** The submitted correction of one field of an entry. */
-record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, FormData formData) {
+record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) {
   private static final String VALUE = "value-";
-  private static final String WHEN = "when";
+  private static final Control<EventTime> WHEN = Control.dateTime("when", "When it happened");
+  private static final Control<String> WHY = CommandOptionFields.OVERRIDE_REASON;
 
   /** Returns the form, or empty if the entry does not exist or the caller may not correct it. */
-  static Optional<CorrectionForm> of(
-      CaseView view, Caller caller, long sequence, FormData formData) {
+  static Optional<CorrectionForm> of(CaseView view, long sequence, FormData formData) {
     return view.history().stream()
         .filter(e -> e.sequence() == sequence)
         .map(e -> new CorrectableEntry(view, e))
-        .filter(e -> e.mayBeCorrectedBy(caller))
-        .map(e -> new CorrectionForm(view, e, caller, formData))
+        .filter(CorrectableEntry::mayBeCorrected)
+        .map(e -> new CorrectionForm(view, e, formData))
         .findFirst();
   }
 
@@ -105,51 +105,75 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     return selectedField().equals(Corrected.WITHDRAWN) && entry.mayBeWithdrawn();
   }
 
-  /** Whether the user has chosen what to correct. */
-  boolean hasSelection() {
-    return correctsEventTime() || withdraws() || field().isPresent();
+  /** Returns the choice of what to correct. */
+  Control<String> selection() {
+    List<String> correctable = new ArrayList<>(fields().stream().map(Field::id).toList());
+    correctable.add(Corrected.HAPPENED);
+    if (entry.mayBeWithdrawn()) {
+      correctable.add(Corrected.WITHDRAWN);
+    }
+    return Control.choice("field", correctable, "Choose what was wrong");
   }
 
-  CorrectionPage page(List<FieldError> errors) {
-    String base = CaseHeader.url(caller, view.reference());
-    return new CorrectionPage(
-        CaseHeader.name(view),
-        view.formatter().title(originalEntry()),
-        "Entry "
-            + originalEntry().sequence()
-            + ", "
-            + originalEntry().metadata().happened().displayText(),
-        base + Urls.of("history", Long.toString(originalEntry().sequence()), "correct"),
-        base + "/history",
-        picks(),
+  private boolean hasSelection() {
+    return selection().find(formData).isPresent();
+  }
+
+  FormFlow flow() {
+    return FormFlow.of(form -> page(inputTemplate(), form.errors()))
+        .controls(selection(), WHY.onlyIf(data -> hasSelection()))
+        .check(data -> valueErrors())
+        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
+        .requiredVersion(view.tag())
+        .preview(data -> page("cases/corrections/check.vm", List.of()));
+  }
+
+  /** A withdrawal has no new value, so its check page is also its form. */
+  private String inputTemplate() {
+    if (withdraws()) {
+      boolean startsAgain = formData.is("stage", "change") || WHY.error(formData).isPresent();
+      return startsAgain ? "cases/corrections/choose.vm" : "cases/corrections/check.vm";
+    }
+    return hasSelection() ? "cases/corrections/value.vm" : "cases/corrections/choose.vm";
+  }
+
+  private FormPage page(String template, List<FieldError> errors) {
+    String history = CaseHeader.url(view.caller(), view.reference()) + "/history";
+    CorrectionPage.Change change =
+        new CorrectionPage.Change(
+            field().map(Field::label).orElse(correctsEventTime() ? "When it happened" : ""),
+            before(),
+            after(),
+            correctsEventTime(),
+            withdraws());
+    CorrectionPage page =
+        new CorrectionPage(
+            CaseHeader.name(view),
+            history + Urls.of(Long.toString(originalEntry().sequence()), "correct"),
+            history,
+            describeEntry(),
+            picks(),
+            change,
+            field().map(field -> question(field, errors)).stream().toList(),
+            dateWarnings().map(DateWarnings::asked).orElse(""));
+    return new FormPage(template, CaseHeader.subpage(view, "Correct an entry"), page);
+  }
+
+  CorrectionPage.Entry describeEntry() {
+    JournalEntry original = originalEntry();
+    List<StepStatus> dependents = new DependentSteps(view).of(original);
+    return new CorrectionPage.Entry(
+        view.formatter().title(original),
+        "Entry " + original.sequence() + ", " + original.metadata().happened().displayText(),
         entry.mayBeWithdrawn(),
-        selectedField(),
-        field().map(Field::label).orElse(correctsEventTime() ? "When it happened" : ""),
-        before(),
-        after(),
-        field().map(f -> question(f, errors)).stream().toList(),
-        correctsEventTime(),
-        Question.Parts.of(WHEN, formData),
-        FieldError.messageFor(WHEN, errors),
-        withdraws(),
-        new DependentSteps(view)
-            .of(originalEntry()).stream().map(step -> step.step().doneName()).toList(),
-        formData.carried(),
-        dateWarnings().map(DateWarnings::asked).orElse(""),
-        CommandOptionFields.of(formData, false, view.tag(), errors),
-        ErrorSummary.of(errors));
+        dependents.stream().map(step -> step.step().doneName()).toList());
   }
 
-  /** Returns a copy prefilled with the current answer. */
+  /** Returns the form for the selected field, prefilled with its current answer. */
   CorrectionForm prefilled() {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    field()
-        .ifPresent(
-            f ->
-                form.putAll(
-                    FormPrefill.with(VALUE, List.of(f), entry.corrected().answers()).fields()));
-    form.putAll(formData.fields());
-    return new CorrectionForm(view, entry, caller, new FormData(form));
+    FormData current =
+        FormPrefill.with(VALUE, field().stream().toList(), entry.corrected().answers());
+    return new CorrectionForm(view, entry, current.with("field", selectedField()));
   }
 
   private List<Pick> picks() {
@@ -201,7 +225,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
       return Optional.of(new Value.YesNo(true));
     }
     return correctsEventTime()
-        ? DateInput.read(WHEN, formData).when().map(Value.Moment::new)
+        ? WHEN.find(formData).map(Value.Moment::new)
         : field().flatMap(f -> Optional.ofNullable(answers(f).values().get(f.id())));
   }
 
@@ -209,27 +233,24 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     return FormAnswers.read(VALUE, List.of(field), formData);
   }
 
-  List<FieldError> errors() {
-    if (!hasSelection()) {
-      return List.of(FieldError.input("field", "Choose what was wrong"));
-    }
-    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
-    field().ifPresent(f -> errors.addAll(answers(f).errors()));
+  /** Checks that the new value is valid and then, if all else is, that it is a plausible change. */
+  private List<FieldError> valueErrors() {
+    List<FieldError> invalid = new ArrayList<>();
+    field().ifPresent(field -> invalid.addAll(answers(field).errors()));
     if (correctsEventTime()) {
-      DateInput.read(WHEN, formData)
-          .errors()
-          .ifPresent(w -> errors.add(FieldError.input(WHEN, "When it happened " + w)));
+      WHEN.error(formData).ifPresent(invalid::add);
     }
-    if (errors.isEmpty() && value().isEmpty()) {
-      errors.add(FieldError.input(control(), "Enter what it should be"));
-    } else if (errors.isEmpty() && isUnchanged()) {
-      errors.add(
+    if (!invalid.isEmpty() || !hasSelection() || WHY.error(formData).isPresent()) {
+      return invalid;
+    }
+    if (value().isEmpty()) {
+      return List.of(FieldError.input(control(), "Enter what it should be"));
+    }
+    if (isUnchanged()) {
+      return List.of(
           FieldError.input(control(), "Enter an answer that is different from the current one"));
     }
-    if (errors.isEmpty()) {
-      dateWarnings().ifPresent(days -> errors.addAll(days.errors()));
-    }
-    return errors;
+    return dateWarnings().map(DateWarnings::errors).orElse(List.of());
   }
 
   /** Returns the date warnings, if this entry is still the source of the fact's current value. */
@@ -255,11 +276,11 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   }
 
   private String control() {
-    return correctsEventTime() ? WHEN : VALUE + selectedField();
+    return correctsEventTime() ? WHEN.name() : VALUE + selectedField();
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
+  private FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
     boolean concernsValue = field.equals("value") || field.equals(selectedField());
     return FieldError.of(reason, concernsValue && !withdraws() ? control() : "");

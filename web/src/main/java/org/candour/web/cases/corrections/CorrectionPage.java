@@ -1,39 +1,35 @@
 package org.candour.web.cases.corrections;
 
 import java.util.List;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FormData.HiddenField;
 import org.candour.web.common.form.Question;
 
 /**
  * View model of the three stages of a correction.
  *
- * @param withdrawable whether the whole entry may be withdrawn
- * @param field the field to correct; empty until chosen
+ * @param picks what can be corrected
  * @param questions the question to answer again; empty when correcting the time or withdrawing
- * @param dependents the completed steps that relied on this entry
- * @param sure the dates that the user is asked to confirm
+ * @param queriedDates the dates that the user is asked to confirm
  */
 public record CorrectionPage(
     String caseTitle,
-    String entry,
-    String place,
     String action,
     String back,
+    Entry entry,
     List<Question.Pick> picks,
-    boolean withdrawable,
-    String field,
-    String label,
-    String before,
-    String after,
+    Change change,
     List<Question> questions,
-    boolean happened,
-    Question.Parts when,
-    String whenError,
-    boolean withdraws,
-    List<String> dependents,
-    List<HiddenField> carried,
-    String sure,
-    CommandOptionFields commandOptions,
-    ErrorSummary errors) {}
+    String queriedDates) {
+
+  /**
+   * The entry to correct.
+   *
+   * @param caption its number and when it happened
+   * @param dependents the completed steps that relied on it
+   */
+  public record Entry(
+      String title, String caption, boolean withdrawable, List<String> dependents) {}
+
+  /** What the correction changes. Its texts are empty until they are chosen or entered. */
+  public record Change(
+      String label, String before, String after, boolean correctsTime, boolean withdraws) {}
+}

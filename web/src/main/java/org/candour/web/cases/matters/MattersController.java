@@ -11,14 +11,19 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterRegister;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -31,11 +36,13 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
+import org.candour.web.common.form.Question;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Lists the registers, shows one, and opens a matter in it. */
@@ -45,6 +52,9 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 public class MattersController extends AbstractController {
   @Inject MatterService matterService;
   @Inject PageClock clock;
+
+  /** View model of the form that opens a matter. */
+  public record OpeningView(String type, String action, String back, List<Question> questions) {}
 
   @GET
   public Response registers() {
@@ -67,7 +77,7 @@ public class MattersController extends AbstractController {
     return PageResponses.show(
         "matters/register.vm",
         Page.of(register.caller(), MenuSection.BUSINESS, register.name())
-            .withBreadcrumbs(business()),
+            .withBreadcrumbs(business(register.caller())),
         RegisterPage.of(register, which.equals("all"), number, clock.instant()));
   }
 
@@ -77,7 +87,7 @@ public class MattersController extends AbstractController {
       @PathParam("register") String id, @QueryParam("period") @DefaultValue("") String period) {
     Caller caller = caller();
     ReviewType type = type(caller, id);
-    return show(200, caller, type, OpenMatterPage.prefilled(type, period), List.of());
+    return flow(caller, type).show(prefilled(type, period));
   }
 
   @POST
@@ -87,43 +97,63 @@ public class MattersController extends AbstractController {
   public Response open(@PathParam("register") String id, FormData formData) {
     Caller caller = caller();
     ReviewType type = type(caller, id);
-    FormAnswers answers = FormAnswers.of(type.referral().questions(), formData);
-    List<FieldError> errors = new ArrayList<>(answers.errors());
-    errors.addAll(CommandOptionFields.validate(formData));
-    if (!errors.isEmpty()) {
-      return show(422, caller, type, formData, errors);
-    }
-    return OutcomePage.of(
-        matterService.open(
-            caller.user(), id, answers.values(), CommandOptionFields.options(formData)),
-        view ->
-            PeriodReportTemplate.of(type).isPresent()
-                ? PageResponses.redirectTo(
-                    Urls.of("p", partnership, "reports")
-                        + "?reference="
-                        + Urls.encode(view.reference()))
-                : PageResponses.redirectTo(
-                    CaseHeader.url(caller, view.reference()), FlashMessage.MATTER_OPENED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                type,
-                formData,
-                reasons.stream().map(reason -> error(type, reason)).toList()));
+    Map<String, Value> answers = FormAnswers.of(type.referral().questions(), formData).values();
+    return flow(caller, type)
+        .submit(
+            formData,
+            options -> matterService.open(user(), id, answers, options),
+            opened -> redirectTo(opened, type));
   }
 
-  private static FieldError error(ReviewType type, Reason reason) {
-    return FieldError.of(
-        reason,
-        reason
-            .field()
-            .filter(
-                id ->
-                    type.referral().questions().stream()
-                        .anyMatch(ask -> ask.field().id().equals(id)))
-            .map(FormAnswers.ANSWER::concat)
-            .orElse(""));
+  private Response redirectTo(CaseView opened, ReviewType type) {
+    if (PeriodReportTemplate.of(type).isPresent()) {
+      return PageResponses.redirectTo(
+          Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(opened.reference()));
+    }
+    return PageResponses.redirectTo(
+        CaseHeader.url(opened.caller(), opened.reference()), FlashMessage.MATTER_OPENED);
+  }
+
+  static FormFlow flow(Caller caller, ReviewType type) {
+    return FormFlow.of(form -> page(caller, type, form))
+        .check(data -> FormAnswers.of(type.referral().questions(), data).errors())
+        .acceptingPastEvent()
+        .refusals(reasons -> reasons.stream().map(reason -> atQuestion(type, reason)).toList());
+  }
+
+  private static FormPage page(Caller caller, ReviewType type, FormView form) {
+    String back = RegisterPage.url(caller, type.id());
+    Page layout =
+        Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())
+            .withBreadcrumbs(
+                business(caller), Link.to(type.matter().orElseThrow().register(), back));
+    List<Question> questions =
+        type.referral().questions().stream()
+            .map(question -> Question.of(question, form.data(), form.errors()))
+            .toList();
+    return new FormPage(
+        "matters/open.vm", layout, new OpeningView(type.name(), back + "/open", back, questions));
+  }
+
+  /** Fills in the title and period of a report on a period. Any other form starts empty. */
+  private static FormData prefilled(ReviewType type, String periodId) {
+    Optional<ReportPeriod> period =
+        PeriodReportTemplate.of(type)
+            .flatMap(report -> ReportPeriod.parse(periodId, report.yearBegins(), report.months()));
+    if (period.isEmpty()) {
+      return FormData.empty();
+    }
+    return FormData.empty()
+        .with(FormAnswers.ANSWER + MatterType.TITLE, type.name() + ", " + period.get().label())
+        .with(FormAnswers.ANSWER + PeriodReportTemplate.PERIOD_DATE, period.get().first());
+  }
+
+  private static FieldError atQuestion(ReviewType type, Reason reason) {
+    String field = reason.field().orElse("");
+    boolean asked =
+        type.referral().questions().stream()
+            .anyMatch(question -> question.field().id().equals(field));
+    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : "");
   }
 
   private static ReviewType type(Caller caller, String id) {
@@ -134,19 +164,7 @@ public class MattersController extends AbstractController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(
-      int status, Caller caller, ReviewType type, FormData formData, List<FieldError> errors) {
-    OpenMatterPage page = OpenMatterPage.of(caller, type, formData, errors);
-    return PageResponses.show(
-        status,
-        "matters/open.vm",
-        Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())
-            .withBreadcrumbs(business(), Link.to(page.register(), page.back()))
-            .failing(!errors.isEmpty()),
-        page);
-  }
-
-  private Link business() {
-    return Link.to("Business", Urls.of("p", partnership, "business"));
+  private static Link business(Caller caller) {
+    return Link.to("Business", Urls.of("p", caller.user().partnership().value(), "business"));
   }
 }

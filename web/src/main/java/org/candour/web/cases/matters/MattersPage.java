@@ -27,9 +27,10 @@ public record MattersPage(String base, List<Card> registers) {
     if (register.total() == 0) {
       return "Nothing recorded yet";
     }
+    if (register.type().steps().isEmpty()) {
+      return register.total() + " recorded";
+    }
     long closed = register.total() - register.open();
-    return register.type().steps().isEmpty()
-        ? register.total() + " recorded"
-        : register.open() + " open" + (closed == 0 ? "" : ", " + closed + " closed");
+    return register.open() + " open" + (closed == 0 ? "" : ", " + closed + " closed");
   }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -60,6 +59,10 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
       tasks.removeIf(task -> task.priority() == OverviewTask.Priority.WAITING);
     }
     int shown = tables.isEmpty() ? MAX_TASKS : MAX_TASKS_BELOW_RETURNS;
+    boolean finished =
+        tasks.isEmpty()
+            && view.reads(review.review())
+            && review.steps().stream().allMatch(StepStatus::isDone);
     return new CasePage(
         head,
         intact,
@@ -68,19 +71,19 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
             ? List.of()
             : StageView.of(review, progress, view),
         progress.outcome().map(o -> OutcomeView.of(o, review, view, head.base())).stream().toList(),
-        next,
-        noTaskMessage(review, tasks),
+        new CasePage.Tasks(
+            next,
+            finished,
+            tasks.stream().limit(shown).toList(),
+            Math.max(0, tasks.size() - shown)),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
         ReferralSummary.of(review, view, head.base()).stream().toList(),
         tables,
-        tasks.stream().limit(shown).toList(),
-        Math.max(0, tasks.size() - shown),
         FamilyCard.of(view),
         MeetingLine.next(view, now()),
         MeetingBooking.outstanding(view),
         new CaseNotices(view, head.base(), returns.respondents()).links(),
-        new CasePageFactory(view).latestEvents(LATEST_ENTRIES),
-        UUID.randomUUID().toString());
+        new CasePageFactory(view).latestEvents(LATEST_ENTRIES));
   }
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */
@@ -125,15 +128,6 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         .toList();
   }
 
-  private String noTaskMessage(ReviewStatus review, List<OverviewTask> others) {
-    if (!others.isEmpty()) {
-      return "You have no tasks in this review at the moment.";
-    }
-    return view.reads(review.review()) && review.steps().stream().allMatch(StepStatus::isDone)
-        ? "This review has no outstanding tasks."
-        : "You have no tasks in this review at the moment.";
-  }
-
   private CasePage.Review summary(ReviewStatus review, ReviewStatus shown) {
     String status = "";
     if (view.assessment().reviews().size() > 1 && view.reads(review.review())) {
@@ -161,19 +155,14 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
   String taskUrl(String review, String step) {
     boolean itself = review.equals("case");
     String id = itself ? ReviewType.OF_CASE : review;
-    return view.assessment()
-        .review(id)
-        .flatMap(
-            reviewStatus ->
-                new ToDoListBuilder(reviewStatus, view, CaseHeader.stepsUrl(head.base(), id), now())
-                    .at(step))
-        .orElse(
-            head.base()
-                + "/steps"
-                + view.assessment()
-                    .review(id)
-                    .map(reviewStatus -> itself ? "#the-case" : "#review-" + reviewStatus.review())
-                    .orElse(""));
+    Optional<ReviewStatus> status = view.assessment().review(id);
+    if (status.isEmpty()) {
+      return head.base() + "/steps";
+    }
+    String anchor = itself ? "#the-case" : "#review-" + status.get().review();
+    return new ToDoListBuilder(status.get(), view, CaseHeader.stepsUrl(head.base(), id), now())
+        .at(step)
+        .orElse(head.base() + "/steps" + anchor);
   }
 
   /** Returns the user's required tasks, soonest first. Optional ones appear on the steps page. */

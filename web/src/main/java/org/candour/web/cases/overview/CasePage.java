@@ -19,14 +19,9 @@ import org.candour.web.common.Link;
  *
  * @param intact whether the hash chain of the case's journal verifies
  * @param reviews a summary of each review, for switching between them
- * @param next the reader's most urgent task
- * @param noTask what to say if the reader has none
- * @param tasks the remaining open tasks, including other people's
- * @param moreTasks how many further open tasks are not shown
  * @param notices links to other matters that need attention
  * @param latest the newest entries. The first is shown; the rest keep their anchors, which released
  *     links point to
- * @param key the idempotency key of the forms that chase returns
  */
 public record CasePage(
     CaseHeader head,
@@ -34,19 +29,15 @@ public record CasePage(
     List<Review> reviews,
     List<StageView> stages,
     List<OutcomeView> outcome,
-    List<OverviewTask> next,
-    String noTask,
+    Tasks tasks,
     List<ClockView> clock,
     List<ReferralSummary> referral,
     List<ReturnsPage.Section> returns,
-    List<OverviewTask> tasks,
-    int moreTasks,
     FamilyCard family,
     List<MeetingLine> meeting,
     List<MeetingBooking> bookings,
     List<Link> notices,
-    List<HistoryItem> latest,
-    String key) {
+    List<HistoryItem> latest) {
 
   /**
    * One review of the case.
@@ -55,4 +46,15 @@ public record CasePage(
    * @param shown whether it is the review that the page shows
    */
   public record Review(String id, String type, String status, String href, boolean shown) {}
+
+  /**
+   * The open tasks of the review and of the case itself.
+   *
+   * @param next the reader's most urgent task
+   * @param finished whether the reader can see that the review has nothing outstanding
+   * @param others the remaining tasks, including other people's
+   * @param notShown how many further tasks there are
+   */
+  public record Tasks(
+      List<OverviewTask> next, boolean finished, List<OverviewTask> others, int notShown) {}
 }

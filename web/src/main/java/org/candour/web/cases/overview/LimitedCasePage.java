@@ -1,5 +1,6 @@
 package org.candour.web.cases.overview;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,9 +48,6 @@ import org.candour.web.reviews.documents.DocumentUrls;
  *
  * @param caption the agency that is asked, or else the case reference
  * @param purpose why they are being asked; empty if there is no request
- * @param people the subject and their brothers and sisters
- * @param adults the other relatives and the addresses, which are folded away
- * @param details the other case details that they may see
  * @param tasks their tasks other than the requests
  * @param reports the signed-off reports that their body receives
  * @param sent what they or their agency have sent, each linked to where it can be read
@@ -62,9 +60,7 @@ public record LimitedCasePage(
     String heading,
     String purpose,
     List<AgencyRequestCard> requests,
-    List<Person> people,
-    List<Person> adults,
-    List<AnswerLine> details,
+    About about,
     List<ToDo> tasks,
     List<Outcome> outcomes,
     List<Link> reports,
@@ -73,6 +69,15 @@ public record LimitedCasePage(
     String colleagues,
     List<ContactCard> contact,
     List<Link> more) {
+
+  /**
+   * Who the case is about.
+   *
+   * @param people the subject and their brothers and sisters
+   * @param adults the other relatives and the addresses, which are folded away
+   * @param details the other case details that the reader may see
+   */
+  public record About(List<Person> people, List<Person> adults, List<AnswerLine> details) {}
 
   /** A person to look up in the agency's records. Unknown details are empty. */
   public record Person(String name, String born, String description) {}
@@ -85,30 +90,13 @@ public record LimitedCasePage(
     CaseHeader head = CaseHeader.of(view, "");
     List<AgencyRequestCard> requests = returns.stream().map(AgencyRequestCard::of).toList();
     List<String> agencies = requests.stream().map(AgencyRequestCard::agency).distinct().toList();
-    Family family = view.family();
-    String subject = subjectName(view).orElse(requests.isEmpty() ? view.title() : "this person");
-    LocalDate today = LondonTime.dayOf(view.assessment().about());
     return new LimitedCasePage(
         head,
         agencies.isEmpty() ? "Case " + view.reference() : Sentence.and(agencies),
-        requests.isEmpty()
-            ? subject
-            : "Tell us what you know about "
-                + subject
-                + (family.relatives().isEmpty() ? "" : " and their family"),
+        heading(view, requests),
         returns.stream().findFirst().map(LimitedCasePage::purpose).orElse(""),
         requests,
-        Stream.concat(
-                subject(view).stream(),
-                family.householdFirst().stream()
-                    .filter(member -> isChild(member, today))
-                    .map(member -> person(member, family)))
-            .toList(),
-        family.householdFirst().stream()
-            .filter(member -> !isChild(member, today))
-            .map(member -> person(member, family))
-            .toList(),
-        details(view),
+        about(view),
         Stream.concat(promises(view, head.base()), new CaseOverviewBuilder(view).todo().stream())
             .filter(
                 task ->
@@ -125,31 +113,46 @@ public record LimitedCasePage(
         more(view, head.base()));
   }
 
+  private static String heading(CaseView view, List<AgencyRequestCard> requests) {
+    if (requests.isEmpty()) {
+      return subjectName(view).orElse(view.title());
+    }
+    String family = view.family().relatives().isEmpty() ? "" : " and their family";
+    return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
+  }
+
+  private static About about(CaseView view) {
+    LocalDate today = LondonTime.dayOf(view.assessment().about());
+    List<Person> people = new ArrayList<>();
+    List<Person> adults = new ArrayList<>();
+    subject(view).ifPresent(people::add);
+    for (FamilyMember member : view.family().householdFirst()) {
+      List<Person> group = isChild(member, today) ? people : adults;
+      group.add(person(member, view.family()));
+    }
+    return new About(people, adults, details(view));
+  }
+
   /** Promises fall to the lead family contact, who is not offered a step that another role owns. */
   private static Stream<ToDo> promises(CaseView view, String base) {
     String lead = Owner.FamilyContact.of(view.caller().user().person()).code();
-    return view.assessment().all().stream()
-        .flatMap(
-            review ->
-                review.steps().stream()
-                    .filter(
-                        step ->
-                            review.offers().stream()
-                                .noneMatch(
-                                    offer ->
-                                        offer.step().equals(step.step().id())
-                                            && view.isTheirs(review.review(), offer))))
-        .flatMap(step -> step.due().stream())
-        .filter(due -> due.isOpen() && due.responsibleParty().equals(lead))
-        .min(StepDeadline.SOONEST)
-        .map(
-            due ->
-                new ToDo(
-                    due.stepName(),
-                    base + "/contacts",
-                    "",
-                    Badge.of(due, view.assessment().about())))
-        .stream();
+    Optional<StepDeadline> soonest =
+        view.assessment().all().stream()
+            .flatMap(
+                review -> review.steps().stream().filter(step -> !isOffered(view, review, step)))
+            .flatMap(step -> step.due().stream())
+            .filter(due -> due.isOpen() && due.responsibleParty().equals(lead))
+            .min(StepDeadline.SOONEST);
+    Instant now = view.assessment().about();
+    return soonest.stream()
+        .map(due -> new ToDo(due.stepName(), base + "/contacts", "", Badge.of(due, now)));
+  }
+
+  private static boolean isOffered(CaseView view, ReviewStatus review, StepStatus step) {
+    return review.offers().stream()
+        .anyMatch(
+            offer ->
+                offer.step().equals(step.step().id()) && view.isTheirs(review.review(), offer));
   }
 
   private static Optional<String> subjectName(CaseView view) {
@@ -173,22 +176,15 @@ public record LimitedCasePage(
 
   private static Optional<Person> subject(CaseView view) {
     CaseSubject subject = CaseSubject.of(view.assessment().facts());
+    String otherNames =
+        subject.names().stream()
+            .skip(1)
+            .map(other -> ". Also known as " + other)
+            .collect(Collectors.joining());
+    String address = view.family().subject().address().map(text -> ". " + text).orElse("");
+    String born = subject.born().map(day -> "born " + day).orElse("");
     return subjectName(view)
-        .map(
-            name ->
-                new Person(
-                    name,
-                    subject.born().map(day -> "born " + day).orElse(""),
-                    "The subject of the review"
-                        + subject.names().stream()
-                            .skip(1)
-                            .map(other -> ". Also known as " + other)
-                            .collect(Collectors.joining())
-                        + view.family()
-                            .subject()
-                            .address()
-                            .map(address -> ". " + address)
-                            .orElse("")));
+        .map(name -> new Person(name, born, "The subject of the review" + otherNames + address));
   }
 
   private static boolean isChild(FamilyMember member, LocalDate today) {
@@ -311,24 +307,21 @@ public record LimitedCasePage(
   private static List<Link> reports(CaseView view) {
     return view.assessment().reviews().stream()
         .flatMap(
-            review ->
-                review.steps().stream()
-                    .flatMap(step -> ReviewDocument.receivedAt(review.type(), step.step()).stream())
-                    .filter(
-                        report ->
-                            ReviewDocuments.of(review, view.history())
-                                .latest(report.id(), Optional.empty())
-                                .isPresent())
-                    .map(
-                        report ->
-                            Link.to(
-                                report.name(),
-                                DocumentUrls.page(
-                                    view.caller(),
-                                    view.reference(),
-                                    review.review(),
-                                    report.id()))))
+            review -> receivedReports(view, review).map(report -> reportLink(view, review, report)))
         .distinct()
         .toList();
+  }
+
+  private static Stream<ReviewDocument> receivedReports(CaseView view, ReviewStatus review) {
+    ReviewDocuments documents = ReviewDocuments.of(review, view.history());
+    return review.steps().stream()
+        .flatMap(step -> ReviewDocument.receivedAt(review.type(), step.step()).stream())
+        .filter(report -> documents.latest(report.id(), Optional.empty()).isPresent());
+  }
+
+  private static Link reportLink(CaseView view, ReviewStatus review, ReviewDocument report) {
+    return Link.to(
+        report.name(),
+        DocumentUrls.page(view.caller(), view.reference(), review.review(), report.id()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -57,13 +58,13 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
       }
       Optional<ToDoListBuilder.RequiredTask> mine =
           own.stream().filter(t -> t.step().equals(task.status().step().id())).findFirst();
-      tasks.add(
-          task.status().step().owner() instanceof Owner.ByAgency
-                  && (view.caller().inBusinessUnit() || mine.isEmpty())
-                  && !review.type().isOfCase()
-              ? returns(task, progress)
-              : mine.map(t -> notYet(task).orElseGet(() -> own(t, task.deadline())))
-                  .orElseGet(() -> others(task)));
+      if (isAboutReturns(task) && (view.caller().canManageCases() || mine.isEmpty())) {
+        tasks.add(returns(task, progress));
+      } else if (mine.isPresent()) {
+        tasks.add(notYet(task).orElseGet(() -> own(mine.get(), task.deadline())));
+      } else {
+        tasks.add(others(task));
+      }
     }
     own.stream()
         .filter(
@@ -123,7 +124,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
       return Optional.empty();
     }
     Optional<PersonId> chair = ReportStatus.of(review.review(), view.history()).awaitedChair();
-    boolean mine = chair.isEmpty() && view.caller().inBusinessUnit();
+    boolean mine = chair.isEmpty() && view.caller().canManageCases();
     String owner =
         chair
             .map(person -> PersonNames.nameOf(view.names(), person, "the chair"))
@@ -145,19 +146,25 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
         .isPresent();
   }
 
+  private boolean isAboutReturns(ReviewProgress.Task task) {
+    return task.status().step().owner() instanceof Owner.ByAgency && !review.type().isOfCase();
+  }
+
   private OverviewTask own(ToDoListBuilder.RequiredTask task, Optional<StepDeadline> deadline) {
     ToDo todo = task.todo();
-    boolean request = todo.href().startsWith(ReturnUrls.request(view, review.review()));
-    OverviewTask.Priority priority =
-        request
-            ? OverviewTask.Priority.REQUEST
-            : task.booking() ? OverviewTask.Priority.BOOKING : OverviewTask.Priority.NORMAL;
     return task(
         todo.name(),
         todo.href(),
         todo.hint(),
         task.preparing() ? Optional.empty() : deadline,
-        priority);
+        priority(task));
+  }
+
+  private OverviewTask.Priority priority(ToDoListBuilder.RequiredTask task) {
+    if (task.todo().href().startsWith(ReturnUrls.request(view, review.review()))) {
+      return OverviewTask.Priority.REQUEST;
+    }
+    return task.booking() ? OverviewTask.Priority.BOOKING : OverviewTask.Priority.NORMAL;
   }
 
   /** A duty whose window has not opened is listed, but not offered as the next task. */
@@ -193,7 +200,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
   /** The business unit records how a disagreement was settled outside the service. */
   private String settlementUrl(StepStatus step) {
     String id = step.step().id();
-    return view.caller().inBusinessUnit()
+    return view.caller().canActForOthers()
             && review.offers().stream()
                 .anyMatch(
                     offer -> offer.act() == Act.SETTLE_DISAGREEMENT && offer.step().equals(id))
@@ -204,7 +211,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
   /** The business unit requests returns and chases them; otherwise it waits like everyone else. */
   private OverviewTask returns(ReviewProgress.Task task, ReviewProgress progress) {
     StepStatus step = task.status();
-    boolean runs = view.caller().inBusinessUnit();
+    boolean canRequest = view.caller().canManageCases();
     if (step.agencies().isEmpty()) {
       boolean staged =
           progress.outcome().isEmpty()
@@ -216,7 +223,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
           progress.outcome().isEmpty()
               ? "Request agency returns"
               : "Select agencies: " + step.step().name(),
-          runs ? ReturnUrls.request(view, review.review(), step.step().id()) : "",
+          canRequest ? ReturnUrls.request(view, review.review(), step.step().id()) : "",
           "No agencies have been asked yet",
           Optional.empty(),
           staged ? OverviewTask.Priority.REQUEST : OverviewTask.Priority.NORMAL);
@@ -227,11 +234,10 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             .flatMap(due -> due.agency().stream())
             .distinct()
             .toList();
-    if (runs && !late.isEmpty()) {
+    if (canRequest && !late.isEmpty()) {
       return task(
-          late.size() == 1
-              ? "Chase the overdue return"
-              : "Chase " + late.size() + " overdue returns",
+          Plural.choose(
+              late.size(), "Chase the overdue return", "Chase " + late.size() + " overdue returns"),
           ReturnUrls.chase(view, review.review(), step.step().id(), late.toArray(String[]::new)),
           "Waiting for " + describe(late),
           task.deadline(),

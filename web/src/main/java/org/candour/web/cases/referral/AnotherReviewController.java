@@ -10,6 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,10 +28,10 @@ import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormStage;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Refers an existing case for another review. Facts that are already known are not asked again. */
@@ -63,7 +64,7 @@ public class AnotherReviewController extends AbstractController {
   @Path("{type}")
   public Response form(@PathParam("type") String type) {
     CaseView view = openCase();
-    return show(200, FormStage.FORM, view.caller(), form(view, type, FormData.empty()), List.of());
+    return flow(view, form(view, type, FormData.empty())).show();
   }
 
   @POST
@@ -75,36 +76,31 @@ public class AnotherReviewController extends AbstractController {
     CaseView view = openCase();
     Caller caller = view.caller();
     ReferralForm form = form(view, type, formData);
-    List<FieldError> errors = form.errors();
-    FormStage stage = FormStage.of(formData, errors);
-    if (stage != FormStage.SEND) {
-      int status = errors.isEmpty() ? 200 : form.concurrentEdits().isEmpty() ? 422 : 409;
-      return show(status, stage, caller, form, errors);
+    FormFlow flow = flow(view, form);
+    if (!form.concurrentEdits().isEmpty()) {
+      List<FieldError> errors = new ArrayList<>(form.errors());
+      errors.addAll(CommandOptionFields.validate(formData));
+      return flow.conflict(formData, errors);
     }
     Instant sentAt = clock.instant();
-    return OutcomePage.of(
-        caseService.execute(
-            caller.user(),
-            reference,
-            form.openReviewCommand(),
-            ReferralDeduplicator.options(formData, reference + " " + type, sentAt)),
-        caseView ->
+    String scope = reference + " " + type;
+    return flow.submit(
+        formData,
+        options ->
+            caseService.execute(
+                user(),
+                reference,
+                form.openReviewCommand(),
+                ReferralDeduplicator.withContentKey(options, formData, scope, sentAt)),
+        updated ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference),
-                ReferralDeduplicator.flashMessage(caseView, type, sentAt, FlashMessage.OPENED)),
-        (status, reasons) ->
-            show(
-                status, FormStage.FORM, caller, form, reasons.stream().map(form::errors).toList()));
+                ReferralDeduplicator.flashMessage(updated, type, sentAt, FlashMessage.OPENED)));
   }
 
-  private Response show(
-      int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "cases/referral/" + stage.template() + ".vm",
-        CaseHeader.subpage(form.into().orElseThrow(), "Open: " + form.type().name())
-            .failing(!errors.isEmpty()),
-        form.page(url(caller), errors));
+  private FormFlow flow(CaseView view, ReferralForm form) {
+    return form.flow(
+        CaseHeader.subpage(view, "Open: " + form.type().name()), url(view.caller()), List::of);
   }
 
   private ReferralForm form(CaseView view, String type, FormData formData) {

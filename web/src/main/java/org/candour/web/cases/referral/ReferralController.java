@@ -10,7 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +34,8 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormStage;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**
@@ -64,8 +62,7 @@ public class ReferralController extends AbstractController {
   @GET
   @Path("{type}")
   public Response form(@PathParam("type") String type) {
-    Caller caller = caller();
-    return show(200, FormStage.FORM, caller, form(caller, type, FormData.empty()), List.of());
+    return flow(form(caller(), type, FormData.empty())).show();
   }
 
   @POST
@@ -76,50 +73,44 @@ public class ReferralController extends AbstractController {
   public Response send(@PathParam("type") String type, FormData formData) {
     Caller caller = caller();
     ReferralForm form = form(caller, type, formData);
-    List<FieldError> errors = new ArrayList<>(form.errors());
-    form.family()
-        .ifPresent(family -> errors.addAll(family.errors(LondonTime.dayOf(clock.instant()))));
-    FormStage stage = FormStage.of(formData, errors);
-    if (stage != FormStage.SEND) {
-      return show(errors.isEmpty() ? 200 : 422, stage, caller, form, errors);
-    }
     Instant sentAt = clock.instant();
-    return OutcomePage.of(
-        caseService.refer(
-            caller.user(), form.command(), ReferralDeduplicator.options(formData, type, sentAt)),
-        made ->
-            PageResponses.redirectTo(
-                CaseHeader.url(caller, made.reference()),
-                ReferralDeduplicator.flashMessage(made, type, sentAt, FlashMessage.REFERRED)),
-        (status, reasons) ->
-            show(
-                status, FormStage.FORM, caller, form, reasons.stream().map(form::errors).toList()));
+    return flow(form)
+        .submit(
+            formData,
+            options ->
+                caseService.refer(
+                    user(),
+                    form.command(),
+                    ReferralDeduplicator.withContentKey(options, formData, type, sentAt)),
+            created ->
+                PageResponses.redirectTo(
+                    CaseHeader.url(caller, created.reference()),
+                    ReferralDeduplicator.flashMessage(
+                        created, type, sentAt, FlashMessage.REFERRED)));
   }
 
-  private Response show(
-      int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "cases/referral/" + stage.template() + ".vm",
+  private FormFlow flow(ReferralForm form) {
+    Caller caller = form.caller();
+    Page layout =
         Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
-            .withBreadcrumbs(Link.to("Refer a case", url(caller)))
-            .failing(!errors.isEmpty()),
-        form.page(url(caller), errors)
-            .withEarlierReferrals(
-                stage == FormStage.CHECK ? earlierReferrals(caller, form) : List.of()));
+            .withBreadcrumbs(Link.to("Refer a case", url(caller)));
+    LocalDate today = LondonTime.dayOf(clock.instant());
+    return form.flow(layout, url(caller), () -> earlierReferrals(caller, form))
+        .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()));
   }
 
   /**
    * Finds earlier referrals that seem to concern the same person, among the cases that the caller
    * can access.
    */
-  private List<ReferralPage.EarlierReferral> earlierReferrals(Caller caller, ReferralForm form) {
+  private List<ReferralCheckPage.EarlierReferral> earlierReferrals(
+      Caller caller, ReferralForm form) {
     List<Map<String, Value>> relatives =
         form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
     return listService.referredBefore(caller.user(), form.allFacts(), relatives).stream()
         .map(
             row ->
-                new ReferralPage.EarlierReferral(
+                new ReferralCheckPage.EarlierReferral(
                     row.reference(),
                     CaseHeader.url(caller, row.reference()),
                     LondonTime.format(row.received().day()),

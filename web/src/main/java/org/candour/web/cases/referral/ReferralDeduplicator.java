@@ -12,7 +12,6 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
 
 /**
@@ -43,8 +42,8 @@ final class ReferralDeduplicator {
    * Returns the command options, with an idempotency key derived from the answers instead of from
    * the page.
    */
-  static CommandOptions options(FormData formData, String scope, Instant now) {
-    CommandOptions options = CommandOptionFields.options(formData);
+  static CommandOptions withContentKey(
+      CommandOptions options, FormData formData, String scope, Instant now) {
     String answers =
         formData.carried().stream()
             .filter(each -> !PAGE_STATE_FIELDS.contains(each.name()))

@@ -221,7 +221,6 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                         number <= last,
                         FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors)))
             .toList(),
-        summary(),
         question.stream().toList());
   }
 }

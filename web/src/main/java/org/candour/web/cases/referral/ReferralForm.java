@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
@@ -22,17 +23,20 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
-import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.DateWarnings;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.LastEditor;
 import org.candour.web.common.form.Question;
 
@@ -41,38 +45,77 @@ import org.candour.web.common.form.Question;
  * resulting command.
  */
 record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<CaseView> into) {
+  private static final Control<EventTime> RECEIVED =
+      Control.dateTime("happened", "The date it happened")
+          .onlyIf(data -> data.is("basis", "report"));
 
   /** Creates the form of a referral that opens a new case. */
   static ReferralForm of(ReviewType type, Caller caller, FormData formData) {
     return new ReferralForm(type, caller, formData, Optional.empty());
   }
 
-  ReferralPage page(String address, List<FieldError> errors) {
+  /**
+   * Returns the flow of this submission.
+   *
+   * @param typesUrl the page on which the review type was chosen
+   * @param earlier finds the earlier referrals that the check page warns of
+   */
+  FormFlow flow(
+      Page layout, String typesUrl, Supplier<List<ReferralCheckPage.EarlierReferral>> earlier) {
+    return FormFlow.of(
+            form -> new FormPage("cases/referral/form.vm", layout, page(typesUrl, form.errors())))
+        .check(data -> errors())
+        .acceptingPastEvent()
+        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
+        .preview(
+            data ->
+                new FormPage(
+                    "cases/referral/check.vm", layout, checkPage(typesUrl, earlier.get())));
+  }
+
+  ReferralPage page(String typesUrl, List<FieldError> errors) {
+    ReferralPage.CaseDetails details =
+        new ReferralPage.CaseDetails(
+            knownLines(),
+            into.map(view -> CaseHeader.url(caller, view.reference()) + "/facts").orElse(""),
+            fields().stream().map(field -> factQuestion(field, errors)).toList(),
+            merge().shown(),
+            dateWarnings().asked());
+    List<Question> questions =
+        type.referral().questions().stream()
+            .filter(asked -> !isFamilyQuestion(asked) && !isFact(asked))
+            .map(asked -> question(asked, errors))
+            .toList();
+    Optional<Question> aboutFamily = familyQuestion().map(asked -> question(asked, errors));
     return new ReferralPage(
         type.name(),
-        into.map(CaseHeader::name).orElse(""),
-        address + Urls.of(type.id()),
-        address,
+        caseTitle(),
+        typesUrl + Urls.of(type.id()),
+        typesUrl,
         ReasonView.of(type.referral().rule()),
         agencies(),
-        FieldError.messageFor("agency", errors),
-        AnswerLine.of(known(), knownFacts().values()),
-        into.map(v -> CaseHeader.url(caller, v.reference()) + "/facts").orElse(""),
-        fields().stream().map(f -> factQuestion(f, errors)).toList(),
-        type.referral().questions().stream()
-            .filter(a -> !isFamilyQuestion(a) && !isFact(a))
-            .map(a -> question(a, errors))
-            .toList(),
+        details,
+        questions,
+        family().map(family -> family.section(aboutFamily, errors)).stream().toList());
+  }
+
+  ReferralCheckPage checkPage(String typesUrl, List<ReferralCheckPage.EarlierReferral> earlier) {
+    return new ReferralCheckPage(
+        type.name(),
+        caseTitle(),
+        typesUrl + Urls.of(type.id()),
+        earlier,
         answers(),
-        formData.carried(),
-        revision().shown(),
-        dateWarnings().asked(),
-        CommandOptionFields.of(formData, needsOverrideReason(errors), "", errors),
-        ErrorSummary.of(errors),
-        List.of(),
-        family().stream()
-            .map(family -> family.section(familyQuestion().map(a -> question(a, errors)), errors))
-            .toList());
+        family().map(ReferralFamilyForm::summary).orElse(List.of()),
+        knownLines());
+  }
+
+  private String caseTitle() {
+    return into.map(CaseHeader::name).orElse("");
+  }
+
+  private List<AnswerLine> knownLines() {
+    return AnswerLine.of(known(), knownFacts().values());
   }
 
   /** Returns the family part, which a new case has if its referral identifies a person. */
@@ -103,7 +146,10 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     questions.stream().filter(this::isFact).map(this::answerFromFact).forEach(parts::add);
     parts.add(
         FormAnswers.of(
-            questions.stream().filter(a -> !isFamilyQuestion(a) && !isFact(a)).toList(), formData));
+            questions.stream()
+                .filter(question -> !isFamilyQuestion(question) && !isFact(question))
+                .toList(),
+            formData));
     familyQuestion().ifPresent(asked -> parts.add(family().orElseThrow().answer(asked)));
     Map<String, Value> values = new LinkedHashMap<>();
     parts.forEach(part -> values.putAll(part.values()));
@@ -137,13 +183,13 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     }
     Optional<PathwayQuestion> asked =
         type.referral().questions().stream()
-            .filter(a -> a.field().id().equals(fact.id()))
+            .filter(question -> question.field().id().equals(fact.id()))
             .findFirst();
     return Question.of(
         name,
         fact,
         asked.flatMap(PathwayQuestion::rule),
-        asked.map(a -> a.mustBe().isEmpty()).orElse(true),
+        asked.map(question -> question.mustBe().isEmpty()).orElse(true),
         formData,
         errors);
   }
@@ -179,10 +225,6 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         .toList();
   }
 
-  private boolean needsOverrideReason(List<FieldError> errors) {
-    return errors.stream().anyMatch(FieldError::overridable);
-  }
-
   private Question question(PathwayQuestion question, List<FieldError> errors) {
     return Question.of(
         FormAnswers.ANSWER + question.field().id(),
@@ -198,7 +240,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
    * recorded them while this form was being filled in.
    */
   private List<Field> fields() {
-    List<Field> written = revision().editedFields();
+    List<Field> written = merge().editedFields();
     return referralFacts().filter(f -> !isKnown(f) || written.contains(f)).toList();
   }
 
@@ -207,7 +249,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return referralFacts().filter(f -> !asked.contains(f)).toList();
   }
 
-  private FormMerge revision() {
+  private FormMerge merge() {
     return new FormMerge(
         FormAnswers.FACT, referralFacts().toList(), knownFacts().values(), formData);
   }
@@ -217,7 +259,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
    * its answer.
    */
   List<FieldError> concurrentEdits() {
-    return into.map(view -> revision().conflicts(field -> new LastEditor(view).on(field.id())))
+    return into.map(view -> merge().conflicts(field -> new LastEditor(view).on(field.id())))
         .orElse(List.of());
   }
 
@@ -253,29 +295,32 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
    */
   private List<Question.Pick> agencies() {
     return caller.framework().agencies().values().stream()
-        .filter(a -> caller.inBusinessUnit() || caller.agencies().contains(a.id()))
-        .map(a -> new Question.Pick(a.id(), a.name(), a.id().equals(agency())))
+        .filter(agency -> caller.canActFor(agency.id()))
+        .map(agency -> new Question.Pick(agency.id(), agency.name(), agency.id().equals(agency())))
         .toList();
   }
 
+  /** Returns the chosen agency, which defaults to the only one that the caller can refer for. */
   private String agency() {
     String sent = formData.text("agency");
     List<String> own =
         caller.agencies().stream().filter(caller.framework().agencies()::containsKey).toList();
-    return sent.isEmpty() && own.size() == 1 && !caller.inBusinessUnit() ? own.get(0) : sent;
+    return sent.isEmpty() && own.size() == 1 && !caller.canActForOthers() ? own.get(0) : sent;
   }
 
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>();
-    if (!caller.framework().agencies().containsKey(agency())) {
-      errors.add(FieldError.input("agency", "Select the agency making the referral"));
-    }
+    Control<String> referrer =
+        Control.choice(
+            "agency",
+            caller.framework().agencies().keySet(),
+            "Select the agency making the referral");
+    referrer.error(formData.with("agency", agency())).ifPresent(errors::add);
     errors.addAll(concurrentEdits());
     errors.addAll(facts().errors());
     errors.addAll(missingFacts());
     errors.addAll(dateWarnings().errors());
     errors.addAll(questionAnswers().errors());
-    errors.addAll(CommandOptionFields.validate(formData));
     return errors;
   }
 
@@ -285,19 +330,21 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   private List<PathwayQuestion> questions() {
     Facts facts = allFacts();
-    return type.referral().questions().stream().filter(a -> a.applies("", facts)).toList();
+    return type.referral().questions().stream()
+        .filter(question -> question.applies("", facts))
+        .toList();
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
+  private FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
         type.referral().questions().stream()
-            .anyMatch(a -> a.field().id().equals(field) && !isFact(a));
-    String control =
-        asked
-            ? FormAnswers.ANSWER + field
-            : type.referral().facts().contains(field) ? factControl(field) : ownField(field);
+            .anyMatch(question -> question.field().id().equals(field) && !isFact(question));
+    if (asked) {
+      return FieldError.of(reason, FormAnswers.ANSWER + field);
+    }
+    String control = type.referral().facts().contains(field) ? factControl(field) : ownField(field);
     return FieldError.of(reason, control);
   }
 
@@ -318,27 +365,27 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     lines.addAll(
         AnswerLine.of(
             questions().stream()
-                .filter(a -> !isFact(a))
-                .filter(a -> !isFamilyQuestion(a) || family().orElseThrow().relatives().isEmpty())
+                .filter(question -> !isFact(question))
+                .filter(
+                    question ->
+                        !isFamilyQuestion(question) || family().orElseThrow().relatives().isEmpty())
                 .map(PathwayQuestion::field)
                 .toList(),
             questionAnswers().values()));
     // The form shows conditional questions before it knows whether they apply.
     List<PathwayQuestion> applicable = questions();
     type.referral().questions().stream()
-        .filter(a -> !applicable.contains(a) && !isFact(a))
-        .filter(a -> !formData.text(FormAnswers.ANSWER + a.field().id()).isEmpty())
+        .filter(question -> !applicable.contains(question) && !isFact(question))
+        .filter(question -> !formData.text(FormAnswers.ANSWER + question.field().id()).isEmpty())
         .forEach(
-            a ->
+            question ->
                 lines.add(
                     new AnswerLine(
-                        a.field().label(),
+                        question.field().label(),
                         "Your answer will not be saved, because this question does not apply to this referral.")));
-    if (formData.is("basis", "report")) {
-      CommandOptionFields.options(formData)
-          .happened()
-          .ifPresent(w -> lines.add(new AnswerLine("Received", w.displayText())));
-    }
+    RECEIVED
+        .find(formData)
+        .ifPresent(when -> lines.add(new AnswerLine("Received", when.displayText())));
     return lines;
   }
 

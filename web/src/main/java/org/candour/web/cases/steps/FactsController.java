@@ -10,17 +10,13 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.Question;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**
@@ -33,40 +29,41 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 public class FactsController extends AbstractController {
   @Inject CaseService caseService;
 
+  /**
+   * View model of the form.
+   *
+   * @param fingerprints those of the displayed values, used to detect concurrent edits
+   * @param queriedDates the dates that the user is asked to confirm
+   */
+  public record View(
+      String caseTitle,
+      String action,
+      String back,
+      List<Question> questions,
+      String fingerprints,
+      String queriedDates) {}
+
   @GET
   public Response form() {
     CaseView view = openCase();
     return view.isLimited() // an asked agency gives what it knows in its return
         ? PageResponses.redirectTo(CaseHeader.url(view.caller(), reference))
-        : show(200, view, FormData.empty(), List.of());
+        : new FactsForm(view, FormData.empty()).flow().show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(FormData formData) {
+  public Response save(FormData data) {
     CaseView view = openCase();
-    Caller caller = view.caller();
-    FactsForm factsForm = new FactsForm(view, caller, formData);
-    if (!factsForm.errors().isEmpty()) {
-      return show(
-          factsForm.concurrentEdits().isEmpty() ? 422 : 409, view, formData, factsForm.errors());
+    FactsForm form = new FactsForm(view, data);
+    if (form.hasConcurrentEdits()) {
+      return form.showConflict();
     }
-    return OutcomePage.of(
-        caseService.execute(
-            caller.user(),
-            reference,
-            new ReviewCommand.RecordFacts(factsForm.changed()),
-            CommandOptionFields.options(formData)),
-        caseView -> PageResponses.redirectTo(CaseHeader.url(caller, reference), FlashMessage.FACTS),
-        (status, reasons) ->
-            show(status, view, formData, reasons.stream().map(factsForm::errors).toList()));
-  }
-
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "cases/steps/facts.vm",
-        CaseHeader.subpage(view, "Case details").failing(!errors.isEmpty()),
-        new FactsForm(view, view.caller(), formData).page(errors));
+    return form.flow()
+        .submit(
+            data,
+            options -> caseService.execute(user(), reference, form.command(), options),
+            CaseHeader.url(view.caller(), reference),
+            FlashMessage.FACTS);
   }
 }

@@ -1,12 +1,13 @@
 package org.candour.web.cases.steps;
 
+import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.Caller;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -14,11 +15,12 @@ import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.DateWarnings;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.LastEditor;
 import org.candour.web.common.form.Question;
 
@@ -26,7 +28,29 @@ import org.candour.web.common.form.Question;
  * The form for a case's facts. It is prefilled with the known values, and only changes are
  * recorded.
  */
-record FactsForm(CaseView view, Caller caller, FormData formData) {
+record FactsForm(CaseView view, FormData formData) {
+  FormFlow flow() {
+    return FormFlow.of(form -> page(form.errors()))
+        .check(data -> errors())
+        .acceptingPastEvent()
+        .refusals(reasons -> reasons.stream().map(this::atControl).toList());
+  }
+
+  boolean hasConcurrentEdits() {
+    return !concurrentEdits().isEmpty();
+  }
+
+  /** Shows what another user has changed, with any other errors. */
+  Response showConflict() {
+    List<FieldError> errors = new ArrayList<>(errors());
+    errors.addAll(CommandOptionFields.validate(formData));
+    return flow().conflict(formData, errors);
+  }
+
+  ReviewCommand.RecordFacts command() {
+    return new ReviewCommand.RecordFacts(changed());
+  }
+
   private List<Field> fields() {
     return List.copyOf(view.framework().facts().values());
   }
@@ -35,13 +59,13 @@ record FactsForm(CaseView view, Caller caller, FormData formData) {
     return view.assessment().facts().values();
   }
 
-  private FormMerge revision() {
+  private FormMerge merge() {
     return new FormMerge(FormAnswers.FACT, fields(), known(), formData);
   }
 
-  FactsPage page(List<FieldError> errors) {
-    FormMerge revision = revision();
-    FormData shown = revision.forRedisplay();
+  private FormPage page(List<FieldError> errors) {
+    FormMerge merge = merge();
+    FormData shown = merge.forRedisplay();
     List<Question> questions =
         fields().stream()
             .map(
@@ -49,34 +73,33 @@ record FactsForm(CaseView view, Caller caller, FormData formData) {
                     Question.of(
                         FormAnswers.FACT + f.id(), f, Optional.empty(), true, shown, errors))
             .toList();
-    String address = CaseHeader.url(caller, view.reference());
-    return new FactsPage(
-        view.reference(),
-        CaseHeader.name(view),
-        address + "/facts",
-        address,
-        questions,
-        revision.shown(),
-        dateWarnings().asked(),
-        CommandOptionFields.of(formData, false, "", errors),
-        ErrorSummary.of(errors));
+    String back = CaseHeader.url(view.caller(), view.reference());
+    return new FormPage(
+        "cases/steps/facts.vm",
+        CaseHeader.subpage(view, "Case details"),
+        new FactsController.View(
+            CaseHeader.name(view),
+            back + "/facts",
+            back,
+            questions,
+            merge.shown(),
+            dateWarnings().asked()));
   }
 
   /** Returns an error for each fact that another user changed while this form was open. */
-  List<FieldError> concurrentEdits() {
-    return revision().conflicts(field -> new LastEditor(view).on(field.id()));
+  private List<FieldError> concurrentEdits() {
+    return merge().conflicts(field -> new LastEditor(view).on(field.id()));
   }
 
   List<FieldError> errors() {
-    FormMerge revision = revision();
+    FormMerge merge = merge();
     List<FieldError> errors = new ArrayList<>(concurrentEdits());
-    errors.addAll(FormAnswers.read(FormAnswers.FACT, revision.editedFields(), formData).errors());
-    errors.addAll(revision.clearedFieldErrors());
+    errors.addAll(FormAnswers.read(FormAnswers.FACT, merge.editedFields(), formData).errors());
+    errors.addAll(merge.clearedFieldErrors());
     errors.addAll(dateWarnings().errors());
     if (errors.isEmpty() && changed().isEmpty()) {
       errors.add(FieldError.input("", "Change at least one of the answers, or cancel"));
     }
-    errors.addAll(CommandOptionFields.validate(formData));
     return errors;
   }
 
@@ -87,16 +110,15 @@ record FactsForm(CaseView view, Caller caller, FormData formData) {
         FormAnswers.FACT, view.framework(), new Facts(all), changed().keySet(), formData);
   }
 
-  FieldError errors(Reason reason) {
+  private FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
-    return FieldError.of(
-        reason,
-        view.framework().facts().containsKey(field)
-            ? FormAnswers.FACT + field
-            : field.equals("happened") ? "basis" : "");
+    if (view.framework().facts().containsKey(field)) {
+      return FieldError.of(reason, FormAnswers.FACT + field);
+    }
+    return FieldError.of(reason, field.equals("happened") ? "basis" : "");
   }
 
-  Map<String, Value> changed() {
-    return revision().changes();
+  private Map<String, Value> changed() {
+    return merge().changes();
   }
 }

@@ -15,10 +15,10 @@ import org.candour.web.common.Link;
  * @param sentences its delivery status, or a description of the email
  * @param to the recipients
  * @param others the parties that must be notified by other means
- * @param seeTo a link to the failed deliveries; its URL is empty if there are none
+ * @param failures a link to the failed deliveries; its URL is empty if there are none
  */
 public record NoticePanel(
-    String action, List<String> sentences, List<String> to, List<String> others, Link seeTo) {
+    String action, List<String> sentences, List<String> to, List<String> others, Link failures) {
   private static final Link NO_LINK = Link.to("", "");
 
   /** Returns the empty panel, for a step without a notice. */
@@ -71,11 +71,13 @@ public record NoticePanel(
 
   private static String describeDelivery(NoticeView.Sending sending) {
     String sent = "This notice was sent on " + LondonTime.format(sending.since()) + ". ";
-    return sending.failed().isEmpty()
-        ? sending.waits().isEmpty()
-            ? sent + "It has been sent to every recipient."
-            : sent + "It is waiting to be sent to " + Sentence.and(names(sending.waits())) + "."
-        : sent + "It did not reach " + Sentence.or(names(sending.failed())) + ".";
+    if (!sending.failed().isEmpty()) {
+      return sent + "It did not reach " + Sentence.or(names(sending.failed())) + ".";
+    }
+    if (!sending.waits().isEmpty()) {
+      return sent + "It is waiting to be sent to " + Sentence.and(names(sending.waits())) + ".";
+    }
+    return sent + "It has been sent to every recipient.";
   }
 
   private static List<String> names(List<Person> people) {

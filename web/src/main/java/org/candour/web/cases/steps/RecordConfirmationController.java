@@ -9,18 +9,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
+import java.util.Map;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Lets a user confirm or dispute what was recorded of a meeting. */
@@ -28,6 +31,21 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class RecordConfirmationController extends AbstractController {
+  /** A user who confirms the record chooses that it is right. */
+  private static final Map<String, Answer> ANSWERS =
+      Map.of(
+          "right",
+          Answer.RIGHT,
+          "not-there",
+          Answer.NOT_THERE,
+          "voted-otherwise",
+          Answer.VOTED_OTHERWISE);
+
+  private static final Control<Answer> ANSWER =
+      Control.choice("answer", ANSWERS.entrySet(), Map.Entry::getKey, "Choose whether it is right")
+          .map(Map.Entry::getValue);
+  private static final Control<String> TEXT = Control.narrative("text", "The reason");
+
   @Inject CaseService caseService;
 
   @PathParam("place")
@@ -35,38 +53,38 @@ public class RecordConfirmationController extends AbstractController {
 
   @GET
   public Response form() {
-    return show(200, openCase(), FormData.empty(), List.of());
+    return flow(openCase()).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response submit(FormData formData) {
+  public Response submit(FormData data) {
     CaseView view = openCase();
-    RecordConfirmationForm filled = new RecordConfirmationForm(sequence, formData);
-    if (!filled.errors().isEmpty()) {
-      return show(422, view, formData, filled.errors());
-    }
-    return OutcomePage.of(
-        caseService.execute(
-            view.caller().user(),
-            reference,
-            filled.command(),
-            CommandOptionFields.options(formData)),
-        caseView ->
-            PageResponses.redirectTo(
-                CaseHeader.url(view.caller(), reference), FlashMessage.RECORDED),
-        (status, reasons) ->
-            show(status, openCase(), formData, reasons.stream().map(filled::errors).toList()));
+    return flow(view)
+        .reloading(() -> flow(openCase()))
+        .submit(
+            data,
+            options -> caseService.execute(user(), reference, command(data), options),
+            CaseHeader.url(view.caller(), reference),
+            FlashMessage.RECORDED);
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    RecordConfirmationPage page =
-        RecordConfirmationPage.of(view, sequence, formData, errors)
-            .orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
+  private CaseCommand command(FormData data) {
+    return new CorrectionCommand.AnswerRecord(sequence, ANSWER.get(data), TEXT.find(data));
+  }
+
+  private FormFlow flow(CaseView view) {
+    return FormFlow.of(form -> page(view))
+        .controls(ANSWER, TEXT)
+        .refusals(
+            reasons ->
+                reasons.stream().map(reason -> FieldError.of(reason, ANSWER.name())).toList());
+  }
+
+  private FormPage page(CaseView view) {
+    return new FormPage(
         "cases/steps/recorded.vm",
-        CaseHeader.subpage(view, "Confirm the record of the meeting").failing(!errors.isEmpty()),
-        page);
+        CaseHeader.subpage(view, "Confirm the record of the meeting"),
+        RecordConfirmationPage.of(view, sequence).orElseThrow(NotFoundException::new));
   }
 }

@@ -10,8 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +37,11 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ConcurrentEditNotice;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingTaskLinks;
 import org.candour.web.reviews.reports.ReportSummary;
@@ -54,7 +51,6 @@ import org.candour.web.reviews.reports.ReportSummary;
 @Controller
 @RequestScoped
 public class StepController extends AbstractController {
-  private static final String TEMPLATE = "cases/steps/step.vm";
 
   /** The action that completes a duty. */
   private static final String DO = "do";
@@ -84,35 +80,48 @@ public class StepController extends AbstractController {
       @QueryParam("asked") @DefaultValue("") String asked,
       @QueryParam("manual") boolean manual) {
     CaseView view = openCase();
-    if (view.assessment()
-        .matter()
-        .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
-        .equals(Optional.of(step))) {
-      return PageResponses.redirectTo(Urls.of("p", partnership, "scrutiny", "audits", reference));
-    }
-    if (act.equals(DO) && !manual && isPublishedByRelease(view)) {
-      return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/publication");
-    }
-    Optional<String> elsewhere =
-        act.equals(DO) && !manual
-            ? MeetingTaskLinks.url(view, review, step).or(() -> listUrl(view))
-            : Optional.empty();
+    Optional<String> elsewhere = dedicatedPage(view, manual);
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
     }
-    if (act.equals(DO) && appointsReviewer(view)) {
-      return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/reviewer");
+    FormData data = FormData.empty().with("option", option);
+    for (String question : answeredByReport(view)) {
+      data = data.with(FormAnswers.ANSWER + question, "yes");
     }
-    MultivaluedMap<String, String> chosen = new MultivaluedHashMap<>();
-    chosen.putSingle("option", option);
-    answeredByReport(view).forEach(id -> chosen.putSingle(FormAnswers.ANSWER + id, "yes"));
-    return option.isEmpty() && !asked.isEmpty()
-        ? show(
-            422,
-            view,
-            new FormData(chosen),
-            List.of(FieldError.input("option", "Choose one of the answers")))
-        : show(200, view, new FormData(chosen), List.of());
+    FormFlow flow = flow(view, data);
+    boolean choseNothing = option.isEmpty() && !asked.isEmpty();
+    return choseNothing
+        ? flow.reject(data, List.of(FieldError.input("option", StepForm.NO_OPTION)))
+        : flow.show(data);
+  }
+
+  /** Returns the URL of the page that takes the place of this form, if the step has one. */
+  private Optional<String> dedicatedPage(CaseView view, boolean manual) {
+    if (isScrutinyReport(view)) {
+      return Optional.of(Urls.of("p", partnership, "scrutiny", "audits", reference));
+    }
+    if (!act.equals(DO)) {
+      return Optional.empty();
+    }
+    if (!manual) {
+      if (isPublishedByRelease(view)) {
+        return Optional.of(caseUrl(view) + "/publication");
+      }
+      Optional<String> page =
+          MeetingTaskLinks.url(view, review, step)
+              .or(() -> listPath(view).map(caseUrl(view)::concat));
+      if (page.isPresent()) {
+        return page;
+      }
+    }
+    return appointsReviewer(view) ? Optional.of(caseUrl(view) + "/reviewer") : Optional.empty();
+  }
+
+  private boolean isScrutinyReport(CaseView view) {
+    return view.assessment()
+        .matter()
+        .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
+        .equals(Optional.of(step));
   }
 
   /** Whether the step is done by appointing a candidate, which has its own tab. */
@@ -126,37 +135,33 @@ public class StepController extends AbstractController {
             .isPresent();
   }
 
-  /** Returns the page of the list that completes this step, if one does. */
-  private Optional<String> listUrl(CaseView view) {
-    if (view.assessment()
-        .review(review)
-        .map(ReviewStatus::type)
-        .filter(type -> type.audit().filter(audit -> audit.returns().equals(step)).isPresent())
-        .isPresent()) {
-      return Optional.of(CaseHeader.url(view.caller(), reference) + "/audit");
+  /** Returns the path, below the case, of the list that completes this step, if one does. */
+  private Optional<String> listPath(CaseView view) {
+    Optional<ReviewStatus> status = view.assessment().review(review);
+    if (status.isEmpty()) {
+      return Optional.empty();
     }
-    if (view.assessment()
-        .review(review)
-        .flatMap(found -> found.type().step(step))
+    ReviewType type = status.get().type();
+    if (type.audit().filter(audit -> audit.returns().equals(step)).isPresent()) {
+      return Optional.of("/audit");
+    }
+    if (type.step(step)
         .filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN))
         .isPresent()) {
-      return Optional.of(CaseHeader.url(view.caller(), reference) + "/audit/concerns");
+      return Optional.of("/audit/concerns");
     }
-    return view.assessment()
-        .review(review)
-        .flatMap(status -> status.step(step))
-        .map(status -> status.step().items())
-        .filter(
-            items ->
-                items.concernsContacts()
-                    || items.concernsEachAction()
-                    || (items.concernsLearning() && CaseLearning.isAvailable(view)))
-        .map(
-            items ->
-                CaseHeader.url(view.caller(), reference)
-                    + (items.concernsContacts()
-                        ? "/contacts"
-                        : items.concernsLearning() ? "/learning" : "/actions"));
+    return status.get().step(step).flatMap(found -> listPath(view, found.step().items()));
+  }
+
+  private static Optional<String> listPath(CaseView view, StepItems items) {
+    if (items.concernsContacts()) {
+      return Optional.of("/contacts");
+    }
+    if (items.concernsEachAction()
+        || (items.concernsLearning() && CaseLearning.isAvailable(view))) {
+      return Optional.of(items.concernsLearning() ? "/learning" : "/actions");
+    }
+    return Optional.empty();
   }
 
   private boolean isPublishedByRelease(CaseView view) {
@@ -178,59 +183,45 @@ public class StepController extends AbstractController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData formData) {
+  public Response send(FormData data) {
     CaseView view = openCase();
-    if (act.equals(NOTICE)) {
-      act = DO;
-      return notice(view, formData);
+    try {
+      if (act.equals(NOTICE)) {
+        act = DO;
+        return sendNotice(view, data);
+      }
+      return recordAction(view, data);
+    } catch (NotOfferedException notOffered) {
+      return alreadyDone(notOffered.view, data);
     }
-    Optional<StepForm> open = StepForm.of(view, view.caller(), target(), formData);
-    if (open.isEmpty()) {
-      return alreadyDone(view, formData);
-    }
-    StepForm stepForm = open.get();
-    List<FieldError> errors = stepForm.errors();
-    if (!errors.isEmpty()) {
-      return show(422, view, formData, errors);
-    }
-    CaseCommand command = stepForm.command();
-    if (command.requiresVersionCheck() && !CommandOptionFields.hasVersionTag(formData)) {
-      return show(428, view, formData, List.of(CommandOptionFields.missingVersionError()));
-    }
-    return OutcomePage.of(
-        caseService.execute(
-            view.caller().user(), reference, command, CommandOptionFields.options(formData)),
-        caseView ->
-            PageResponses.redirectTo(
-                CaseHeader.url(view.caller(), reference), RecordedMessage.after(view, caseView)),
-        (status, reasons) -> {
-          CaseView now = openCase();
-          return StepForm.of(now, now.caller(), target(), formData).isEmpty()
-              ? alreadyDone(now, formData)
-              : show(status, now, formData, reasons.stream().map(stepForm::errors).toList());
-        });
   }
 
-  private Response notice(CaseView view, FormData formData) {
-    return OutcomePage.of(
-        caseService.execute(
-            view.caller().user(),
-            reference,
-            new ProgressCommand.SendNotice(review, step),
-            CommandOptionFields.options(formData)),
-        caseView ->
-            PageResponses.redirectTo(CaseHeader.url(view.caller(), reference), FlashMessage.NOTICE),
-        (status, reasons) -> {
-          CaseView now = openCase();
-          FormData nothing = FormData.empty();
-          return StepForm.of(now, now.caller(), target(), nothing).isEmpty()
-              ? alreadyDone(now, formData)
-              : show(
-                  status,
-                  now,
-                  nothing,
-                  reasons.stream().map(reason -> FieldError.of(reason, "")).toList());
-        });
+  private Response recordAction(CaseView view, FormData data) {
+    FormFlow flow = flow(view, data).reloading(() -> flow(openCase(), data));
+    // Only a valid form has a command, which decides whether it needs a version tag.
+    return flow.ifValid(data, () -> execute(flow, view, data));
+  }
+
+  private Response execute(FormFlow flow, CaseView view, FormData data) {
+    CaseCommand command = requireForm(view, data).command();
+    if (command.requiresVersionCheck()) {
+      flow.requiredVersion(view.tag());
+    }
+    return flow.submit(
+        data,
+        options -> caseService.execute(user(), reference, command, options),
+        updated -> PageResponses.redirectTo(caseUrl(view), RecordedMessage.after(view, updated)));
+  }
+
+  private Response sendNotice(CaseView view, FormData data) {
+    CaseCommand command = new ProgressCommand.SendNotice(review, step);
+    return noticeFlow(view)
+        .reloading(() -> noticeFlow(openCase()))
+        .submit(
+            data,
+            options -> caseService.execute(user(), reference, command, options),
+            caseUrl(view),
+            FlashMessage.NOTICE);
   }
 
   /**
@@ -239,7 +230,7 @@ public class StepController extends AbstractController {
    */
   private Response alreadyDone(CaseView view, FormData formData) {
     ReviewStepKey reviewStepKey = new ReviewStepKey(review, step);
-    String address = CaseHeader.url(view.caller(), reference);
+    String address = caseUrl(view);
     return ConcurrentEditNotice.isDoubleSubmit(view, reviewStepKey, formData)
         ? PageResponses.redirectTo(address, FlashMessage.RECORDED)
         : ConcurrentEditNotice.page(
@@ -247,40 +238,48 @@ public class StepController extends AbstractController {
             .orElseThrow(NotFoundException::new);
   }
 
-  private StepForm.Target target() {
-    return new StepForm.Target(review, step, act);
+  private String caseUrl(CaseView view) {
+    return CaseHeader.url(view.caller(), reference);
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    StepPage page = requireForm(view, formData).page(errors, notice(view));
-    return PageResponses.show(
-        status,
-        TEMPLATE,
-        CaseHeader.subpage(view, page.heading()).failing(!errors.isEmpty()),
-        page);
+  private FormFlow flow(CaseView view, FormData data) {
+    return requireForm(view, data).flow(() -> noticePanel(view));
+  }
+
+  private FormFlow noticeFlow(CaseView view) {
+    return FormFlow.of(
+            form -> requireForm(view, FormData.empty()).page(form.errors(), noticePanel(view)))
+        .version(view.tag());
   }
 
   /** Returns the notice panel, which is empty if this installation sends no email. */
-  private NoticePanel notice(CaseView view) {
-    boolean sends = email.hasServer();
-    return sends && act.equals(DO)
-        ? noticeService.of(view.caller().user(), reference).stream()
-            .flatMap(List::stream)
-            .filter(
-                noticeView -> noticeView.review().equals(review) && noticeView.step().equals(step))
-            .findFirst()
-            .map(
-                noticeView ->
-                    NoticePanel.of(
-                        noticeView,
-                        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), reference), review)
-                            + Urls.of(step, NOTICE),
-                        Urls.of("p", partnership, "mail") + "#not-sent"))
-            .orElseGet(NoticePanel::none)
-        : NoticePanel.none();
+  private NoticePanel noticePanel(CaseView view) {
+    if (!email.hasServer() || !act.equals(DO)) {
+      return NoticePanel.none();
+    }
+    String action = CaseHeader.stepsUrl(caseUrl(view), review) + Urls.of(step, NOTICE);
+    String unsentMail = Urls.of("p", partnership, "mail") + "#not-sent";
+    return noticeService.of(user(), reference).orElse(List.of()).stream()
+        .filter(notice -> notice.review().equals(review) && notice.step().equals(step))
+        .findFirst()
+        .map(notice -> NoticePanel.of(notice, action, unsentMail))
+        .orElseGet(NoticePanel::none);
   }
 
-  private StepForm requireForm(CaseView view, FormData formData) {
-    return StepForm.of(view, view.caller(), target(), formData).orElseThrow(NotFoundException::new);
+  private StepForm requireForm(CaseView view, FormData data) {
+    return StepForm.of(view, new StepForm.Target(review, step, act), data)
+        .orElseThrow(() -> new NotOfferedException(view));
+  }
+
+  /**
+   * The case does not offer the action. A submission can find this before its command or after it.
+   */
+  private static final class NotOfferedException extends NotFoundException {
+    private static final long serialVersionUID = 1L;
+    private final transient CaseView view;
+
+    NotOfferedException(CaseView view) {
+      this.view = view;
+    }
   }
 }

@@ -1,32 +1,33 @@
 package org.candour.web.cases.steps;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.FollowingSteps;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question;
 
 /**
  * The date field of an action on a step: a new deadline, or the planned date of the step.
  *
  * @param review the review that the step belongs to
  */
-record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData said) {
+record StepDateField(Act act, ReviewStatus review, StepStatus step) {
   /** The hidden field that holds the date about which the user was already warned. */
   private static final String CONFIRMED_DATE = "meant";
 
   /** Returns the field name, or empty if the action needs no date. */
-  String field() {
+  String name() {
     return switch (act) {
       case EXTEND -> "until";
       case PLAN_DAY -> "on";
@@ -34,86 +35,67 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
     };
   }
 
-  boolean isRequired() {
-    return !field().isEmpty();
+  Control<EventTime> control() {
+    String noun = act == Act.EXTEND ? "new date" : "day";
+    return Control.dateTime(name(), "The " + noun)
+        .required("Enter the " + noun)
+        .onlyIf(data -> !name().isEmpty());
   }
 
-  /** Builds the view model. */
-  StepPage.Day toView(List<FieldError> errors) {
-    FormData formData = isRequired() ? said : FormData.empty();
+  StepPage.Day toView(FormData data) {
     return new StepPage.Day(
-        field(),
-        act == Act.EXTEND ? "New date" : "Day",
-        act == Act.EXTEND
-            ? "The new due date. For example, 14 1 2026"
-            : "The planned date"
-                + step.planned().map(when -> ", now " + LondonTime.format(when.day())).orElse("")
-                + ". For example, 14 1 2026",
-        Question.Parts.of(field(), formData),
-        isRequired() ? FieldError.messageFor(field(), errors) : "",
-        isRequired() ? date().map(LocalDate::toString).orElse("") : "");
+        name(),
+        step.planned().map(when -> LondonTime.format(when.day())).orElse(""),
+        day(data).map(LocalDate::toString).orElse(""));
   }
 
-  private Optional<LocalDate> date() {
-    return DateInput.read(field(), said).when().map(EventTime::day);
-  }
-
-  /** Returns the warnings about the date. Submitting the same date again confirms it. */
-  private List<String> warnings(LocalDate day) {
-    Stream<String> closed =
-        Stream.concat(step.due().stream(), review.due().stream())
-            .flatMap(due -> due.calculation().stream())
-            .map(DeadlineCalculation::calendar)
-            .limit(1)
-            .flatMap(
-                calendar ->
-                    calendar.closed(day).stream()
-                        .map(
-                            why ->
-                                LondonTime.format(day)
-                                    + " is not a working day ("
-                                    + why
-                                    + "). The next one is "
-                                    + LondonTime.format(calendar.onOrAfter(day))
-                                    + "."));
-    Stream<String> following =
-        act == Act.PLAN_DAY
-            ? new FollowingSteps(review, step.step().id())
-                .deadlinesLeftNoTime(day).stream()
-                    .map(
-                        due ->
-                            "This leaves no time for “"
-                                + due.stepName()
-                                + "”, which must come after it.")
-                    .distinct()
-            : Stream.empty();
-    return Stream.concat(closed, following).toList();
-  }
-
-  /** Validates the submitted date. */
-  List<FieldError> validate() {
-    String called = act == Act.EXTEND ? "new date" : "day";
-    DateInput day = DateInput.read(field(), said);
-    if (!isRequired()) {
+  /**
+   * Returns the warnings about the date as one error. Submitting the same date again confirms it.
+   */
+  List<FieldError> unconfirmedWarnings(FormData data) {
+    Optional<LocalDate> day = day(data);
+    if (day.isEmpty() || data.is(CONFIRMED_DATE, day.get().toString())) {
       return List.of();
     }
-    if (day.when().isPresent() && day.errors().isEmpty()) {
-      LocalDate date = day.when().get().day();
-      List<String> notes = said.is(CONFIRMED_DATE, date.toString()) ? List.of() : warnings(date);
-      return notes.isEmpty()
-          ? List.of()
-          : List.of(
-              FieldError.input(
-                  field(), String.join(" ", notes) + " Choose another day, or send it again"));
+    List<String> warnings = new ArrayList<>();
+    calendar().flatMap(calendar -> closedWarning(calendar, day.get())).ifPresent(warnings::add);
+    if (act == Act.PLAN_DAY) {
+      warnings.addAll(noTimeWarnings(day.get()));
+    }
+    if (warnings.isEmpty()) {
+      return List.of();
     }
     return List.of(
         FieldError.input(
-            field(),
-            day.errors().map(w -> "The " + called + " " + w).orElse("Enter the " + called)));
+            name(), String.join(" ", warnings) + " Choose another day, or send it again"));
   }
 
-  /** Returns the date. Call only after {@link #validate} has returned no errors. */
-  EventTime day() {
-    return DateInput.read(field(), said).when().orElseThrow();
+  private Optional<LocalDate> day(FormData data) {
+    return control().find(data).map(EventTime::day);
+  }
+
+  private Optional<WorkingCalendar> calendar() {
+    return Stream.concat(step.due().stream(), review.due().stream())
+        .flatMap(due -> due.calculation().stream())
+        .map(DeadlineCalculation::calendar)
+        .findFirst();
+  }
+
+  private static Optional<String> closedWarning(WorkingCalendar calendar, LocalDate day) {
+    return calendar
+        .closed(day)
+        .map(
+            why ->
+                "%s is not a working day (%s). The next one is %s."
+                    .formatted(
+                        LondonTime.format(day), why, LondonTime.format(calendar.onOrAfter(day))));
+  }
+
+  private List<String> noTimeWarnings(LocalDate day) {
+    FollowingSteps following = new FollowingSteps(review, step.step().id());
+    return following.deadlinesLeftNoTime(day).stream()
+        .map(due -> "This leaves no time for “" + due.stepName() + "”, which must come after it.")
+        .distinct()
+        .toList();
   }
 }

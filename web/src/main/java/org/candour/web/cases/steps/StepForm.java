@@ -6,30 +6,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
 import org.candour.web.reviews.documents.StepDocuments;
@@ -39,14 +42,16 @@ import org.candour.web.reviews.reports.ReportSummary;
  * The form for an action on a step: its questions, the submitted answers and the resulting command.
  */
 final class StepForm {
+  static final String NO_OPTION = "Choose one of the answers";
+
   private static final Set<Act> ACTS_NEEDING_REASON =
       Set.of(Act.EXTEND, Act.RAISE_DISAGREEMENT, Act.ESCALATE_DISAGREEMENT);
 
   private final CaseView view;
-  private final Caller caller;
   private final Target target;
   private final FormData formData;
   private final Offer offer;
+  private final ReviewStatus reviewStatus;
   private final StepStatus stepStatus;
 
   /** Identifies an action on a step of a review. */
@@ -56,34 +61,27 @@ final class StepForm {
     }
   }
 
-  private StepForm(
-      CaseView view,
-      Caller caller,
-      Target target,
-      FormData formData,
-      Offer offer,
-      StepStatus status) {
+  private StepForm(CaseView view, Target target, FormData formData, Offer offer) {
     this.view = view;
-    this.caller = caller;
     this.target = target;
     this.formData = formData;
     this.offer = offer;
-    this.stepStatus = status;
+    this.reviewStatus = view.assessment().review(target.review()).orElseThrow();
+    this.stepStatus = reviewStatus.step(target.step()).orElseThrow();
   }
 
   /** Returns the form, or empty if the action is not offered. */
-  static Optional<StepForm> of(CaseView view, Caller caller, Target target, FormData formData) {
-    return view.assessment()
-        .review(target.review())
-        .flatMap(
-            r ->
-                r.step(target.step())
-                    .flatMap(
-                        s ->
-                            r.offers().stream()
-                                .filter(o -> o.step().equals(target.step()) && target.is(o.act()))
-                                .reduce(StepForm::mergeOffers)
-                                .map(o -> new StepForm(view, caller, target, formData, o, s))));
+  static Optional<StepForm> of(CaseView view, Target target, FormData formData) {
+    List<Offer> offers =
+        view.assessment()
+            .review(target.review())
+            .filter(review -> review.step(target.step()).isPresent())
+            .map(ReviewStatus::offers)
+            .orElse(List.of());
+    return offers.stream()
+        .filter(offer -> offer.step().equals(target.step()) && target.is(offer.act()))
+        .reduce(StepForm::mergeOffers)
+        .map(offer -> new StepForm(view, target, formData, offer));
   }
 
   /** Merges two offers, so that a step's extendable limits become options of one form. */
@@ -94,89 +92,112 @@ final class StepForm {
         offer.act(), offer.step(), offer.label(), offer.refused(), options, offer.questions());
   }
 
-  StepPage page(List<FieldError> errors, NoticePanel notice) {
-    boolean choosing = choosesFirst() && chosen().isEmpty();
-    boolean asksReason = ACTS_NEEDING_REASON.contains(offer.act());
-    return new StepPage(
-        view.reference(),
-        CaseHeader.name(view),
-        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), target.review())
-            + Urls.of(target.step(), target.act()),
-        CaseHeader.url(caller, view.reference()),
-        offer.label(),
-        stepStatus.step().owner().name(),
-        ReasonView.of(stepStatus.step().rule()),
+  /** Returns the flow of this submission. The notice is loaded only if the page is shown. */
+  FormFlow flow(Supplier<NoticePanel> notice) {
+    return FormFlow.of(form -> page(form.errors(), notice.get()))
+        .controls(optionControl(), agencyControl())
+        .check(data -> FormAnswers.allowingDepartures(questions(), data).errors())
+        .controls(dateField().control())
+        .check(dateField()::unconfirmedWarnings)
+        .controls(reasonControl())
+        .acceptingPastEvent()
+        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
+        .version(view.tag());
+  }
+
+  FormPage page(List<FieldError> errors, NoticePanel notice) {
+    StepPage page =
+        new StepPage(
+            CaseHeader.name(view),
+            url(),
+            caseUrl(),
+            offer.label(),
+            briefing(),
+            documents(errors),
+            notice,
+            choice(),
+            fields(errors),
+            departsFromProcedure(),
+            onlyBy());
+    return new FormPage("cases/steps/step.vm", CaseHeader.subpage(view, offer.label()), page);
+  }
+
+  private String caseUrl() {
+    return CaseHeader.url(view.caller(), view.reference());
+  }
+
+  private String url() {
+    return CaseHeader.stepsUrl(caseUrl(), target.review()) + Urls.of(target.step(), target.act());
+  }
+
+  private StepPage.Briefing briefing() {
+    Step step = stepStatus.step();
+    List<String> notes = new ArrayList<>(StepCosts.of(view, target.review(), step));
+    notes.addAll(byMembers().explanation());
+    return new StepPage.Briefing(
+        step.owner().name(),
+        ReasonView.of(step.rule()),
         ReasonView.of(offer.refused()),
-        Stream.concat(
-                StepCosts.of(view, target.review(), stepStatus.step()).stream(),
-                byMembers().explanation().stream())
-            .toList(),
+        notes,
         OutstandingReturnsWarning.of(view, target.review(), offer.act()),
-        EarlierDecision.answeredBy(
-            view, view.assessment().review(target.review()).orElseThrow(), target.step()),
-        PlanSummary.of(view, target.review(), stepStatus.step()),
-        choosing,
-        choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "",
-        formData.text("option"),
+        EarlierDecision.answeredBy(view, reviewStatus, target.step()),
+        PlanSummary.of(view, target.review(), step),
+        ReportSummary.sentAt(view, target.review(), target.step()).stream().toList());
+  }
+
+  private StepPage.Choice choice() {
+    return new StepPage.Choice(
         legend(),
-        visibleOptions().stream().map(o -> OptionView.of(o, formData.text("option"))).toList(),
-        agencies(),
-        choosing ? List.of() : questions().stream().map(a -> question(a, errors)).toList(),
-        day().toView(errors),
-        asksReason,
-        formData.text("reason"),
-        FieldError.messageFor("reason", errors),
-        commandOptions(errors),
-        ErrorSummary.of(errors),
-        notice,
-        ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
-        answeredByReport(),
-        documents(errors),
+        visibleOptions().stream()
+            .map(option -> OptionView.of(option, formData.text("option")))
+            .toList(),
+        isChoosing(),
+        choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "");
+  }
+
+  private boolean isChoosing() {
+    return choosesFirst() && chosen().isEmpty();
+  }
+
+  private StepPage.Fields fields(List<FieldError> errors) {
+    List<PathwayQuestion> asked = isChoosing() ? List.of() : questions();
+    boolean hidesSubjects =
         view.assessment()
             .matter()
             .flatMap(matter -> matter.type().audit())
             .filter(AuditRules::hasSubjects)
-            .isPresent());
+            .isPresent();
+    return new StepPage.Fields(
+        agencies(),
+        dateField().toView(formData),
+        asksReason(),
+        asked.stream().map(question -> question(question, errors)).toList(),
+        answeredByReport(),
+        hidesSubjects);
   }
 
-  private CommandOptionFields commandOptions(List<FieldError> errors) {
-    CommandOptionFields fields =
-        CommandOptionFields.of(formData, needsOverrideReason(errors), view.tag(), errors);
+  private String onlyBy() {
     Owner owner = stepStatus.takenBy(view.assessment().facts()).orElse(stepStatus.step().owner());
-    return view.isReportOnly(target.review(), offer)
-        ? fields.reportingFor(owner.displayText())
-        : fields;
+    return view.isReportOnly(target.review(), offer) ? owner.displayText() : "";
   }
 
   private StepDocuments documents(List<FieldError> errors) {
-    String url =
-        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), target.review())
-            + Urls.of(target.step(), target.act());
-    return offer.questions().isEmpty() && offer.act() != Act.DO
-        ? StepDocuments.NONE
-        : StepDocuments.of(
-            view,
-            target.review(),
-            target.step(),
-            agencies().stream().map(Question.Pick::value).toList(),
-            url,
-            errors);
+    if (offer.questions().isEmpty() && offer.act() != Act.DO) {
+      return StepDocuments.NONE;
+    }
+    List<String> agencies = agencies().stream().map(Question.Pick::value).toList();
+    return StepDocuments.of(view, target.review(), target.step(), agencies, url(), errors);
   }
 
   private boolean answeredByReport() {
-    return view
-        .assessment()
-        .review(target.review())
-        .flatMap(review -> review.type().report())
-        .stream()
+    return reviewStatus.type().report().stream()
         .flatMap(report -> report.sections().stream())
         .flatMap(section -> section.covers().stream())
         .anyMatch(id -> formData.is(FormAnswers.ANSWER + id, "yes"));
   }
 
-  private StepDateField day() {
-    return new StepDateField(
-        offer.act(), view.assessment().review(target.review()).orElseThrow(), stepStatus, formData);
+  private StepDateField dateField() {
+    return new StepDateField(offer.act(), reviewStatus, stepStatus);
   }
 
   private Question question(PathwayQuestion question, List<FieldError> errors) {
@@ -208,7 +229,7 @@ final class StepForm {
   /** Whether the option is chosen on a separate page first, because the questions depend on it. */
   private boolean choosesFirst() {
     return !offer.options().isEmpty()
-        && offer.questions().stream().anyMatch(a -> !a.onlyFor().isEmpty());
+        && offer.questions().stream().anyMatch(question -> !question.onlyFor().isEmpty());
   }
 
   private Optional<Offer.Choice> chosen() {
@@ -218,14 +239,13 @@ final class StepForm {
   private List<PathwayQuestion> questions() {
     String option = formData.text("option");
     return offer.questions().stream()
-        .filter(a -> !choosesFirst() || a.applies(option, view.assessment().facts()))
-        .map(a -> a.in(view.assessment().facts()))
+        .filter(question -> !choosesFirst() || question.applies(option, view.assessment().facts()))
+        .map(question -> question.in(view.assessment().facts()))
         .toList();
   }
 
-  private boolean needsOverrideReason(List<FieldError> errors) {
-    return errors.stream().anyMatch(FieldError::overridable)
-        || offer.refused().stream().anyMatch(ReasonView::isOverridableByAnyUser)
+  private boolean departsFromProcedure() {
+    return offer.refused().stream().anyMatch(ReasonView::isOverridableByAnyUser)
         || offer.options().stream()
             .flatMap(o -> o.refused().stream())
             .anyMatch(ReasonView::isOverridableByAnyUser);
@@ -250,26 +270,28 @@ final class StepForm {
 
   private boolean picked(String agency) {
     String sent = formData.text("agency");
-    return sent.isEmpty() ? caller.agencies().contains(agency) : sent.equals(agency);
+    return sent.isEmpty() ? view.caller().agencies().contains(agency) : sent.equals(agency);
   }
 
-  /** Validates the input before the command goes to the engine. */
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>();
-    if (!visibleOptions().isEmpty() && chosen().isEmpty()) {
-      errors.add(FieldError.input("option", "Choose one of the answers"));
-    }
-    if (!agencies().isEmpty() && formData.text("agency").isEmpty()) {
-      errors.add(FieldError.input("agency", "Select the agency that sent this return"));
-    }
-    errors.addAll(FormAnswers.allowingDepartures(questions(), formData).errors());
-    errors.addAll(day().validate());
-    if (ACTS_NEEDING_REASON.contains(offer.act()) && formData.text("reason").isEmpty()) {
-      errors.add(FieldError.input("reason", missingReasonMessage()));
-    }
-    errors.addAll(CommandOptionFields.checkLength("reason", formData));
-    errors.addAll(CommandOptionFields.validate(formData));
-    return errors;
+  private Control<Offer.Choice> optionControl() {
+    return Control.choice("option", offer.options(), Offer.Choice::id, NO_OPTION)
+        .onlyIf(data -> !visibleOptions().isEmpty());
+  }
+
+  private Control<String> agencyControl() {
+    Control<String> agency = Control.text("agency");
+    return agencies().isEmpty()
+        ? agency
+        : agency.required("Select the agency that sent this return");
+  }
+
+  private Control<String> reasonControl() {
+    Control<String> reason = Control.narrative("reason", "The reason");
+    return asksReason() ? reason.required(missingReasonMessage()) : reason;
+  }
+
+  private boolean asksReason() {
+    return ACTS_NEEDING_REASON.contains(offer.act());
   }
 
   private String missingReasonMessage() {
@@ -280,21 +302,21 @@ final class StepForm {
     };
   }
 
-  /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
+  /** Places a refusal from the engine at the field it concerns. */
+  private FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
-    boolean asked = offer.questions().stream().anyMatch(a -> a.field().id().equals(field));
-    String control =
-        OptionView.FIELDS.contains(field)
-            ? "option"
-            : asked ? FormAnswers.ANSWER + field : ownField(field);
-    return FieldError.of(reason, control);
+    if (OptionView.FIELDS.contains(field)) {
+      return FieldError.of(reason, "option");
+    }
+    boolean asked =
+        offer.questions().stream().anyMatch(question -> question.field().id().equals(field));
+    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
   }
 
   private String ownField(String field) {
     return switch (field) {
-      case "until", "value", "on" -> day().field();
-      case "reason" -> ACTS_NEEDING_REASON.contains(offer.act()) ? field : "";
+      case "until", "value", "on" -> dateField().name();
+      case "reason" -> asksReason() ? field : "";
       case "agency" -> agencies().isEmpty() ? "" : field;
       case "happened" -> formData.is("basis", "report") ? field : "basis";
       case "why" -> field;
@@ -312,18 +334,23 @@ final class StepForm {
       return byMembers()
           .agree(
               option,
-              moreTime ? Optional.of(day().day().day()) : Optional.empty(),
+              moreTime ? Optional.of(date().day()) : Optional.empty(),
               moreTime ? Optional.of(formData.text("reason")) : Optional.empty(),
               answers);
     }
     return switch (offer.act()) {
-      case DO -> new ProgressCommand.DoStep(review, step, text("agency"), text("option"), answers);
+      case DO ->
+          new ProgressCommand.DoStep(
+              review,
+              step,
+              agencyControl().find(formData),
+              Control.text("option").find(formData),
+              answers);
       case DECIDE -> new DecisionCommand.Decide(review, step, option, answers);
       case ENDORSE -> new DecisionCommand.Endorse(review, step, option, answers);
       case EXTEND ->
-          new ProgressCommand.Extend(
-              review, step, option, day().day().day(), formData.text("reason"));
-      case PLAN_DAY -> new ProgressCommand.PlanDay(review, step, day().day());
+          new ProgressCommand.Extend(review, step, option, date().day(), formData.text("reason"));
+      case PLAN_DAY -> new ProgressCommand.PlanDay(review, step, date());
       case RAISE_DISAGREEMENT ->
           new DecisionCommand.RaiseDisagreement(review, step, formData.text("reason"));
       case ESCALATE_DISAGREEMENT ->
@@ -343,7 +370,7 @@ final class StepForm {
     return Integer.parseInt(offer.options().get(0).id());
   }
 
-  private Optional<String> text(String name) {
-    return Optional.of(formData.text(name)).filter(t -> !t.isEmpty());
+  private EventTime date() {
+    return dateField().control().get(formData);
   }
 }

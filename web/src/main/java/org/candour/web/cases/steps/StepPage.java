@@ -5,8 +5,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
 import org.candour.web.reviews.documents.StepDocuments;
@@ -15,49 +13,23 @@ import org.candour.web.reviews.reports.ReportSummary;
 /**
  * View model of the form for one action on a step.
  *
- * @param together the quotes or costs behind the step, how a body agrees, and which members have
- *     agreed to what
- * @param notAnswered for a decision, the agencies with outstanding returns
- * @param earlier the decisions that this step responds to
- * @param choosing whether this page only chooses the option, with the questions to follow
- * @param day the date field, if there is one
  * @param notice the email panel, if the step is a notice
- * @param reports the report that this step sends, if any
- * @param answeredByReport whether any question that the report covers has Yes selected
- * @param hidesSubjects whether this is an audit whose subjects some readers know only by number
- * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
+ * @param departs whether the action or one of its options needs a reason for not following the
+ *     procedure
+ * @param onlyBy who must do it, if the user can only report it; otherwise empty
  */
 public record StepPage(
-    String reference,
     String caseTitle,
     String action,
     String back,
     String heading,
-    String owner,
-    ReasonView rule,
-    List<ReasonView> refused,
-    List<String> together,
-    List<String> notAnswered,
-    List<EarlierDecision> earlier,
-    List<PlanSummary> plan,
-    boolean choosing,
-    String chosen,
-    String chosenId,
-    String optionsLegend,
-    List<OptionView> options,
-    List<Question.Pick> agencies,
-    List<Question> questions,
-    Day day,
-    boolean asksReason,
-    String reason,
-    String reasonError,
-    CommandOptionFields commandOptions,
-    ErrorSummary errors,
-    NoticePanel notice,
-    List<ReportSummary> reports,
-    boolean answeredByReport,
+    Briefing briefing,
     StepDocuments documents,
-    boolean hidesSubjects) {
+    NoticePanel notice,
+    Choice choice,
+    Fields fields,
+    boolean departs,
+    String onlyBy) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
@@ -69,11 +41,52 @@ public record StepPage(
   }
 
   /**
-   * A date field of the form.
+   * What the user should know before they act.
+   *
+   * @param notes the quotes or costs behind the step, how a body agrees, and which members have
+   *     agreed to what
+   * @param notAnswered for a decision, the agencies with outstanding returns
+   * @param earlier the decisions that this step responds to
+   * @param reports the report that this step sends, if any
+   */
+  public record Briefing(
+      String owner,
+      ReasonView rule,
+      List<ReasonView> refused,
+      List<String> notes,
+      List<String> notAnswered,
+      List<EarlierDecision> earlier,
+      List<PlanSummary> plan,
+      List<ReportSummary> reports) {}
+
+  /**
+   * The choice between the action's options.
+   *
+   * @param choosing whether this page only chooses the option, with the questions to follow
+   * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
+   */
+  public record Choice(String legend, List<OptionView> options, boolean choosing, String chosen) {}
+
+  /**
+   * What the form asks besides the option.
+   *
+   * @param answeredByReport whether any question that the report covers has Yes selected
+   * @param hidesSubjects whether this is an audit whose subjects some readers know only by number
+   */
+  public record Fields(
+      List<Question.Pick> agencies,
+      Day day,
+      boolean asksReason,
+      List<Question> questions,
+      boolean answeredByReport,
+      boolean hidesSubjects) {}
+
+  /**
+   * The date field of the form.
    *
    * @param name the field name; empty if no date is needed
-   * @param meant the date as submitted; submitting it again confirms it despite any warning
+   * @param planned the step's planned date; empty if it has none
+   * @param submitted the date as submitted; submitting it again confirms it despite any warning
    */
-  public record Day(
-      String name, String legend, String hint, Question.Parts parts, String error, String meant) {}
+  public record Day(String name, String planned, String submitted) {}
 }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,10 +25,10 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CorrectableEntry;
-import org.candour.web.common.form.FormData;
+import org.candour.web.cases.FlowErrors;
+import org.candour.web.common.form.FieldError;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,24 +36,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The form that corrects an entry")
 class CorrectionFormTest {
-  private static FormData formData(String... pairs) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    for (int i = 0; i < pairs.length; i += 2) {
-      form.putSingle(pairs[i], pairs[i + 1]);
-    }
-    return new FormData(form);
+
+  private static Optional<CorrectionForm> form(CaseView view, JournalEntry entry, String... pairs) {
+    return CorrectionForm.of(view, entry.sequence(), TestPageRenderer.formData(pairs));
   }
 
-  private static Optional<CorrectionForm> form(
-      CaseView view, Caller caller, JournalEntry entry, String... pairs) {
-    return CorrectionForm.of(view, caller, entry.sequence(), formData(pairs));
+  private static String render(CorrectionForm form) {
+    return TestPageRenderer.submitted(form.flow(), form.formData());
   }
 
-  private static String render(String stage, CorrectionForm form) {
-    return TestPageRenderer.page(
-        "cases/corrections/" + stage + ".vm",
-        CaseHeader.subpage(form.view(), "Correct"),
-        form.page(form.errors()));
+  private static List<FieldError> errors(CorrectionForm form) {
+    return FlowErrors.of(form.flow(), form.formData());
   }
 
   @ParameterizedTest
@@ -63,14 +54,14 @@ class CorrectionFormTest {
   void is_there_for_every_answer_of_every_entry(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     for (JournalEntry entry : view.history()) {
-      form(view, scenes.caller(), entry)
+      form(view, entry)
           .ifPresent(
               form -> {
-                assertTrue(render("choose", form).contains("Choose what was wrong"));
+                assertTrue(render(form).contains("Choose what was wrong"));
                 for (String id : entry.event().answers().keySet()) {
                   CorrectionForm correctionForm =
-                      form(view, scenes.caller(), entry, "field", id).orElseThrow().prefilled();
-                  String html = render("value", correctionForm);
+                      form(view, entry, "field", id).orElseThrow().prefilled();
+                  String html = render(correctionForm);
                   assertTrue(html.contains("value-" + id), html);
                   assertTrue(html.contains("different from the current one"), id + " in " + html);
                 }
@@ -83,9 +74,9 @@ class CorrectionFormTest {
   void does_not_withdraw_the_opening_of_a_review(CasePageFixture scenes) {
     CaseView view = scenes.view();
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
-    CorrectionForm form = form(view, scenes.caller(), opening, "field", "withdrawn").orElseThrow();
+    CorrectionForm form = form(view, opening, "field", "withdrawn").orElseThrow();
     assertFalse(form.withdraws());
-    assertEquals(1, form.errors().size());
+    assertEquals(1, errors(form).size());
   }
 
   @Test
@@ -96,7 +87,6 @@ class CorrectionFormTest {
     CorrectionForm form =
         form(
                 view,
-                scenes.caller(),
                 opening,
                 "field",
                 "happened",
@@ -107,14 +97,14 @@ class CorrectionFormTest {
                 "when-year",
                 "2026")
             .orElseThrow();
-    assertEquals(List.of(), form.errors());
+    assertEquals(List.of(), errors(form));
     assertEquals(
         new CorrectionCommand.Correct(
             opening.sequence(),
             "happened",
             new Value.Moment(new OnDate(java.time.LocalDate.of(2026, 2, 27)))),
         form.command());
-    assertTrue(render("check", form).contains("27 February 2026"));
+    assertTrue(render(form).contains("27 February 2026"));
   }
 
   @Test
@@ -133,8 +123,8 @@ class CorrectionFormTest {
             false,
             team.framework());
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
-    assertTrue(form(view, team, opening).isPresent());
-    assertTrue(form(view, other, opening).isEmpty());
+    assertTrue(form(view, opening).isPresent());
+    assertTrue(form(scenes.view(other), opening).isEmpty());
   }
 
   private static JournalEntry entry(CaseView view, Class<?> what) {
@@ -167,11 +157,10 @@ class CorrectionFormTest {
     decide(scenes, "service-director-recommendation", "scr-required", Optional.empty());
     String later = scenes.type.step("service-director-recommendation").orElseThrow().doneName();
     JournalEntry decision = entry(scenes.view(), DecisionEvent.DecisionMade.class);
-    CorrectionForm form =
-        form(scenes.view(), scenes.caller(), decision, "field", "withdrawn").orElseThrow();
+    CorrectionForm form = form(scenes.view(), decision, "field", "withdrawn").orElseThrow();
 
-    assertThat(form.page(List.of()).dependents()).containsExactly(later);
-    assertThat(render("check", form)).contains("Later entries depend on this one");
+    assertThat(form.describeEntry().dependents()).containsExactly(later);
+    assertThat(render(form)).contains("Later entries depend on this one");
     assertThat(notices(scenes)).doesNotContain("a decision that was withdrawn");
 
     scenes.with(

@@ -18,7 +18,6 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,10 +70,7 @@ class RegisterPageTest {
   @MethodSource("matters")
   void has_a_form_that_asks_for_a_title_and_not_who_refers(CasePageFixture fixture) {
     String html =
-        render(
-            "open",
-            fixture,
-            OpenMatterPage.of(fixture.caller(), fixture.type, FormData.empty(), List.of()));
+        TestPageRenderer.html(MattersController.flow(fixture.caller(), fixture.type).show());
 
     assertThat(html)
         .contains("name=\"answer-title\"")

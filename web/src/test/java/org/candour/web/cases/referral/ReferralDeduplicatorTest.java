@@ -8,6 +8,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Duration;
 import java.time.Instant;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.web.PathwayCaseFixture;
@@ -26,7 +27,10 @@ class ReferralDeduplicatorTest {
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return ReferralDeduplicator.options(new FormData(form), "review", at).key().orElseThrow();
+    return ReferralDeduplicator.withContentKey(
+            CommandOptions.now(), new FormData(form), "review", at)
+        .key()
+        .orElseThrow();
   }
 
   @Test

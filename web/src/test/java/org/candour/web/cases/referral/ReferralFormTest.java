@@ -13,10 +13,13 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -50,14 +53,14 @@ class ReferralFormTest {
     MultivaluedMap<String, String> formFields = new MultivaluedHashMap<>();
     formFields.putSingle("basis", "report");
     ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), new FormData(formFields));
-    List<FieldError> errors = form.errors();
-    assertTrue(errors.size() >= 2);
-    Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer").failing(true);
-    String html =
-        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", errors));
+    Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
+    FormFlow flow = form.flow(frame, "/p/x/refer", List::of);
+    assertTrue(FlowErrors.of(flow, form.formData()).size() >= 2);
+    String html = TestPageRenderer.submitted(flow, form.formData());
     assertTrue(html.contains("Select the agency making the referral"), html);
-    String check =
-        TestPageRenderer.page("cases/referral/check.vm", frame, form.page("/p/x/refer", List.of()));
+    FormPage checkPage =
+        new FormPage("cases/referral/check.vm", frame, form.checkPage("/p/x/refer", List.of()));
+    String check = TestPageRenderer.html(FormFlow.of(state -> checkPage).show(form.formData()));
     assertTrue(check.contains("name=\"basis\" value=\"report\""), check);
   }
 
@@ -146,7 +149,9 @@ class ReferralFormTest {
     ReferralPage page =
         ReferralForm.of(scenes.type, scenes.caller(), FormData.empty()).page("/refer", List.of());
 
-    assertThat(Stream.concat(page.facts().stream(), page.questions().stream()).map(Question::label))
+    assertThat(
+            Stream.concat(page.details().questions().stream(), page.questions().stream())
+                .map(Question::label))
         .doesNotHaveDuplicates();
   }
 
@@ -182,7 +187,7 @@ class ReferralFormTest {
   void marks_the_case_details_that_it_needs_and_points_to_those_left_blank() {
     ReferralForm form = domesticHomicide(Map.of());
 
-    assertThat(form.page("/refer", List.of()).facts())
+    assertThat(form.page("/refer", List.of()).details().questions())
         .filteredOn(Question::required)
         .extracting(Question::name)
         .containsExactlyInAnyOrder("fact-domestic-death", "fact-dhr-route");
@@ -197,7 +202,7 @@ class ReferralFormTest {
     ReferralForm form =
         domesticHomicide(
             Map.of("fact-dhr-route", "police-notice", "answer-lessons", "Share more."));
-    assertThat(form.page("/refer", List.of()).toString())
+    assertThat(form.checkPage("/refer", List.of()).toString())
         .containsOnlyOnce("Your answer will not be saved");
   }
 }

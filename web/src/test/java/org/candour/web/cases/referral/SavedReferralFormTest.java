@@ -45,10 +45,9 @@ class SavedReferralFormTest {
   }
 
   private static String page(CasePageFixture scenes, FormData formData) {
-    return TestPageRenderer.page(
-        "cases/referral/form.vm",
-        Page.of(scenes.caller(), MenuSection.REFER, "Refer"),
-        ReferralForm.of(scenes.type, scenes.caller(), formData).page("/p/x/refer", List.of()));
+    Page layout = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
+    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), formData);
+    return TestPageRenderer.html(form.flow(layout, "/p/x/refer", List::of).show(formData));
   }
 
   /**

@@ -9,12 +9,11 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,8 +31,7 @@ class EscalationFormTest {
                   "review-1", "decide", Map.of(), Optional.empty()));
 
   private StepForm form(FormData formData) {
-    return StepForm.of(disagreed.view("director"), disagreed.caller("director"), PLACE, formData)
-        .orElseThrow();
+    return StepForm.of(disagreed.view("director"), PLACE, formData).orElseThrow();
   }
 
   private static FormData because(String reason) {
@@ -44,11 +42,7 @@ class EscalationFormTest {
 
   @Test
   void says_who_it_goes_to_and_asks_only_why() {
-    CaseView view = disagreed.view("director");
-    StepPage page = form(FormData.empty()).page(List.of(), NoticePanel.none());
-    String html =
-        TestPageRenderer.page(
-            "cases/steps/step.vm", CaseHeader.subpage(view, page.heading()), page);
+    String html = TestPageRenderer.html(form(FormData.empty()).flow(NoticePanel::none).show());
 
     assertTrue(html.contains("Escalate to Chief Executive"), html);
     assertTrue(html.contains("name=\"reason\""), html);
@@ -59,7 +53,9 @@ class EscalationFormTest {
   void requires_a_reason() {
     assertEquals(
         List.of("Enter why it is being escalated"),
-        form(because("")).errors().stream().map(w -> w.reason().message()).toList());
+        FlowErrors.of(form(because("")).flow(NoticePanel::none), because("")).stream()
+            .map(w -> w.reason().message())
+            .toList());
   }
 
   @Test
@@ -76,8 +72,6 @@ class EscalationFormTest {
         new DecisionEvent.DisagreementEscalated(
             "review-1", "decide", 2, Map.of(), Optional.empty()));
 
-    assertTrue(
-        StepForm.of(disagreed.view("chief"), disagreed.caller("chief"), PLACE, FormData.empty())
-            .isEmpty());
+    assertTrue(StepForm.of(disagreed.view("chief"), PLACE, FormData.empty()).isEmpty());
   }
 }

@@ -29,14 +29,11 @@ class FactsFormTest {
       Pattern.compile("<input type=\"hidden\" name=\"(shown|sure)\" value=\"([^\"]*)\">");
 
   private static FactsForm form(CaseView view, FormData formData) {
-    return new FactsForm(view, view.caller(), formData);
+    return new FactsForm(view, formData);
   }
 
-  private static String page(CaseView view, FormData formData, List<FieldError> errors) {
-    return TestPageRenderer.page(
-        "cases/steps/facts.vm",
-        CaseHeader.subpage(view, "Case details"),
-        form(view, formData).page(errors));
+  private static String page(CaseView view) {
+    return TestPageRenderer.html(form(view, FormData.empty()).flow().show());
   }
 
   /** Returns the form data that a browser submits for this page, with these fields changed. */
@@ -62,7 +59,7 @@ class FactsFormTest {
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void records_nothing_when_submitted_unchanged(CasePageFixture scenes) {
     CaseView view = scenes.view();
-    String page = page(view, FormData.empty(), List.of());
+    String page = page(view);
     assertEquals(
         List.of(": Change at least one of the answers, or cancel"),
         messages(form(view, submitted(view, page)).errors()));
@@ -77,14 +74,14 @@ class FactsFormTest {
             .filter(caseView -> caseView.framework().partnership().value().equals("mk-together"))
             .findFirst()
             .orElseThrow();
-    String page = page(view, FormData.empty(), List.of());
+    String page = page(view);
     FormData slip = submitted(view, page, "fact-died-on-year", "2025");
     List<FieldError> errors = form(view, slip).errors();
     assertEquals(1, errors.size());
     assertTrue(messages(errors).get(0).startsWith("fact-died-on: “"), messages(errors).toString());
     assertTrue(
         messages(errors).get(0).contains("cannot be before “Date of birth”. Check both dates"));
-    String asked = page(view, slip, errors);
+    String asked = TestPageRenderer.submitted(form(view, slip).flow(), slip);
     assertEquals(
         List.of(),
         messages(form(view, submitted(view, asked, "fact-died-on-year", "2025")).errors()));
@@ -95,7 +92,7 @@ class FactsFormTest {
   @Test
   void keeps_the_original_values_when_submitted_after_the_session_expired() {
     CaseView view = CasePageFixture.all().map(CasePageFixture::view).findFirst().orElseThrow();
-    String page = page(view, FormData.empty(), List.of());
+    String page = page(view);
     String address = CaseHeader.url(view.caller(), view.reference()) + "/facts";
     String refilled = FormRefillFixture.page(page, address, Map.of("shown", List.of("born:then")));
     assertTrue(refilled.contains("value=\"born:then\""), refilled);

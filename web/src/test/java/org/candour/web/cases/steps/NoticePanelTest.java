@@ -15,7 +15,6 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.Offer;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -47,16 +46,11 @@ class NoticePanelTest {
             .filter(otherOffer -> otherOffer.act() == Offer.Act.DO)
             .findFirst()
             .orElseThrow();
-    StepPage page =
-        StepForm.of(
-                view,
-                scenes.caller(),
-                new StepForm.Target("review-1", offer.step(), "do"),
-                FormData.empty())
-            .orElseThrow()
-            .page(List.of(), NoticePanel.of(notice, "/notice", "/mail#not-sent"));
-    return TestPageRenderer.page(
-        "cases/steps/step.vm", CaseHeader.subpage(view, page.heading()), page);
+    StepForm form =
+        StepForm.of(view, new StepForm.Target("review-1", offer.step(), "do"), FormData.empty())
+            .orElseThrow();
+    return TestPageRenderer.html(
+        form.flow(() -> NoticePanel.of(notice, "/notice", "/mail#not-sent")).show());
   }
 
   private static final String OTHERS = "We cannot email the following.";

@@ -33,10 +33,11 @@ import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CasePageFactory;
+import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class StepFormTest {
     CaseView view = scenes.advance().view();
     for (Offer offer : view.assessment().reviews().get(0).offers()) {
       if (offer.act() != Offer.Act.PLAN_MEETING) {
-        String html = render(scenes, view, offer, FormData.empty(), List.of());
+        String html = render(view, offer);
         assertTrue(html.contains("<form"), html);
       }
     }
@@ -64,9 +65,7 @@ class StepFormTest {
     for (Offer offer : view.assessment().reviews().get(0).offers()) {
       if (offer.act() != Offer.Act.PLAN_MEETING) {
         FormData formData = formData(offer);
-        StepForm form = StepForm.of(view, scenes.caller(), target(offer), formData).orElseThrow();
-        assertFalse(form.errors().isEmpty());
-        String html = render(scenes, view, offer, formData, form.errors());
+        String html = TestPageRenderer.submitted(flow(view, offer, formData), formData);
         assertTrue(html.contains("<title>Error: "), html);
         assertTrue(html.contains("value=\"31\""), html);
       }
@@ -100,7 +99,7 @@ class StepFormTest {
             .findFirst()
             .orElseThrow();
 
-    assertThat(render(scenes, view, offer, FormData.empty(), List.of()))
+    assertThat(render(view, offer))
         .contains("recommendation: A Serious Case Review is required")
         .contains("What are the reasons for your recommendation?");
     assertThat(new CasePageFactory(view).latestEvents(6).toString())
@@ -130,28 +129,25 @@ class StepFormTest {
     private final CaseView view = scenes.view();
     private final Offer plan = plan(scenes).orElseThrow();
 
-    private StepForm form(String... fields) {
-      MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
-      for (int i = 0; i < fields.length; i += 2) {
-        sent.putSingle(fields[i], fields[i + 1]);
-      }
-      return StepForm.of(view, scenes.caller(), target(plan), new FormData(sent)).orElseThrow();
+    private final FormData validDay = FormData.empty().with("on", LocalDate.of(2026, 4, 14));
+
+    private List<FieldError> errors(FormData data) {
+      return FlowErrors.of(flow(view, plan, data), data);
     }
 
     @Test
     void asks_for_a_day_and_nothing_else() {
-      String html = render(scenes, view, plan, FormData.empty(), List.of());
+      String html = render(view, plan);
       assertTrue(html.contains("name=\"on-day\""), html);
       assertFalse(html.contains("name=\"until-day\""), html);
     }
 
     @Test
     void reports_a_missing_or_invalid_date() {
-      assertEquals("Enter the day", form().errors().get(0).reason().message());
+      assertEquals("Enter the day", errors(FormData.empty()).get(0).reason().message());
       assertEquals(
           "The day must be a real date",
-          form("on-day", "31", "on-month", "2", "on-year", "2026")
-              .errors()
+          errors(TestPageRenderer.formData("on-day", "31", "on-month", "2", "on-year", "2026"))
               .get(0)
               .reason()
               .message());
@@ -159,8 +155,8 @@ class StepFormTest {
 
     @Test
     void plans_the_day() {
-      StepForm form = form("on-day", "14", "on-month", "4", "on-year", "2026");
-      assertEquals(List.of(), form.errors());
+      StepForm form = StepForm.of(view, target(plan), validDay).orElseThrow();
+      assertEquals(List.of(), errors(validDay));
       assertEquals(
           new ProgressCommand.PlanDay(
               "review-1", plan.step(), new OnDate(LocalDate.of(2026, 4, 14))),
@@ -169,8 +165,9 @@ class StepFormTest {
 
     @Test
     void shows_what_a_rule_says_of_the_day_at_its_field() {
-      FieldError error = form().errors(Reason.input("on", "Too early.").about("on"));
-      String html = render(scenes, view, plan, FormData.empty(), List.of(error));
+      String html =
+          TestPageRenderer.refused(
+              flow(view, plan, validDay), validDay, Reason.input("on", "Too early.").about("on"));
       assertTrue(html.contains("href=\"#on\""), html);
     }
   }
@@ -196,30 +193,19 @@ class StepFormTest {
     return new StepForm.Target("review-1", offer.step(), act);
   }
 
-  private static String render(
-      CasePageFixture scenes,
-      CaseView view,
-      Offer offer,
-      FormData formData,
-      List<FieldError> errors) {
-    StepPage page =
-        StepForm.of(view, scenes.caller(), target(offer), formData)
-            .orElseThrow()
-            .page(errors, NoticePanel.none());
-    return TestPageRenderer.page(
-        "cases/steps/step.vm",
-        CaseHeader.subpage(view, page.heading()).failing(!errors.isEmpty()),
-        page);
+  private static FormFlow flow(CaseView view, Offer offer, FormData data) {
+    return StepForm.of(view, target(offer), data).orElseThrow().flow(NoticePanel::none);
+  }
+
+  private static String render(CaseView view, Offer offer) {
+    return TestPageRenderer.html(flow(view, offer, FormData.empty()).show());
   }
 
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void shows_what_is_known_of_the_case_in_its_form(CasePageFixture scenes) {
     CaseView view = scenes.view();
-    FactsForm form = new FactsForm(view, scenes.caller(), FormData.empty());
-    String html =
-        TestPageRenderer.page(
-            "cases/steps/facts.vm", CaseHeader.subpage(view, "Facts"), form.page(List.of()));
+    String html = TestPageRenderer.html(new FactsForm(view, FormData.empty()).flow().show());
     assertTrue(html.contains(" checked"), html);
   }
 
@@ -231,7 +217,7 @@ class StepFormTest {
       for (Offer offer : view.assessment().reviews().get(0).offers()) {
         Step step = scenes.type.step(offer.step()).orElseThrow();
         if (offer.act() == Offer.Act.DO && !(step.owner() instanceof Owner.ByAgency)) {
-          String html = render(scenes, view, offer, FormData.empty(), List.of());
+          String html = render(view, offer);
           if (html.contains("How are you recording this?")) {
             boolean now = html.contains("I am doing it now");
             assertThat(now).as("%s: %s", scenes, step.id()).isEqualTo(clerkMayDo(scenes, step));
