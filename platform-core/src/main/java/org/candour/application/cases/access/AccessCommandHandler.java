@@ -33,7 +33,7 @@ import org.candour.engine.validation.Authority;
 /** Appends access-related entries to a case journal and builds the view of who has access. */
 record AccessCommandHandler(CaseCommandHandler cases) {
 
-  private CommandContext change() {
+  private CommandContext context() {
     return cases.context();
   }
 
@@ -41,9 +41,9 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   record Result(CaseRow row, boolean open) {}
 
   Result handle(RequestContext.OpenedCase opened, AccessCommand command) {
-    change().requireKnownPerson(command.person());
-    CaseCommandHandler.UpdatedCase grown = append(opened, toEvent(command));
-    return new Result(grown.row(), change().request().hasAccess(opened.row().id()));
+    context().requireKnownPerson(command.person());
+    CaseCommandHandler.UpdatedCase updated = append(opened, toEvent(command));
+    return new Result(updated.row(), context().request().hasAccess(opened.row().id()));
   }
 
   private CaseCommandHandler.UpdatedCase append(
@@ -101,12 +101,12 @@ record AccessCommandHandler(CaseCommandHandler cases) {
    * pending request. The caller is not told whether it was recorded.
    */
   void requestAccess(String reference, String reason) {
-    PersonId person = change().person();
-    Optional<CaseRow> row = change().data().caseOf(reference);
-    if (row.isEmpty() || change().request().open(row.get()).isPresent()) {
+    PersonId person = context().person();
+    Optional<CaseRow> row = context().data().caseOf(reference);
+    if (row.isEmpty() || context().request().open(row.get()).isPresent()) {
       return;
     }
-    LoadedCase file = change().data().cases().load(row.get().id(), change().now());
+    LoadedCase file = context().data().cases().load(row.get().id(), context().now());
     if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
       cases.appendIfAccepted(
           row.get(), file.journal(), List.of(new AccessEvent.AccessAsked(person, reason(reason))));
@@ -118,13 +118,13 @@ record AccessCommandHandler(CaseCommandHandler cases) {
    * others. An agency's contact sees only the part about that agency.
    */
   Optional<AccessView> view(RequestContext.OpenedCase opened) {
-    PersonId person = change().person();
+    PersonId person = context().person();
     boolean answers = Engine.decidesAccessRequests(opened.caseFile(), opened.assessment(), person);
     boolean declares = Engine.mayDeclareConflicts(opened.caseFile(), opened.assessment(), person);
     List<AccessView.AgencyRepresentatives> agencies =
-        new AgencyRepresentativeViewBuilder(change().request(), opened).namedBy(person);
+        new AgencyRepresentativeViewBuilder(context().request(), opened).namedBy(person);
     boolean managesAccess =
-        answers || (declares && change().request().reads(opened.row().id(), ReviewType.OF_CASE));
+        answers || (declares && context().request().reads(opened.row().id(), ReviewType.OF_CASE));
     if ((!managesAccess && agencies.isEmpty()) || !opened.undeclared().isEmpty()) {
       return Optional.empty();
     }
@@ -138,7 +138,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
             managesAccess ? readers(opened, record) : List.of(),
             answers ? waiting(record) : List.of(),
             managesAccess ? excluded(record) : List.of(),
-            managesAccess ? new TreeMap<>(change().data().names()) : Map.of(),
+            managesAccess ? new TreeMap<>(context().data().names()) : Map.of(),
             answers,
             Engine.jointAccessBody(opened.caseFile(), opened.assessment(), person)
                 .map(Owner::displayText),
@@ -162,7 +162,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   /** A blind audit is listed only once its author can no longer end it themselves. */
   private List<AccessView.Excluded> excluded(AccessRecord record) {
     Authority today =
-        Authority.at(change().now(), change().data().history(), change().data().appointments());
+        Authority.at(context().now(), context().data().history(), context().data().appointments());
     return record.excluded().entrySet().stream()
         .filter(
             entry ->
@@ -176,8 +176,8 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   }
 
   private List<AccessView.Reader> readers(RequestContext.OpenedCase opened, AccessRecord record) {
-    return change().data().appointments().at(change().now()).all().stream()
-        .filter(a -> a.isActiveOn(LondonTime.dayOf(change().now())))
+    return context().data().appointments().at(context().now()).all().stream()
+        .filter(a -> a.isActiveOn(LondonTime.dayOf(context().now())))
         .map(Appointment::person)
         .distinct()
         .flatMap(person -> reader(opened, record, person).stream())
@@ -196,17 +196,17 @@ record AccessCommandHandler(CaseCommandHandler cases) {
                 capacity(person),
                 access.accessReasons(),
                 Optional.ofNullable(record.given().get(person))
-                    .filter(until -> !LondonTime.dayOf(change().now()).isAfter(until))))
+                    .filter(until -> !LondonTime.dayOf(context().now()).isAfter(until))))
         : Optional.empty();
   }
 
   private String name(PersonId person) {
-    return PersonNames.nameOf(change().data().names(), person);
+    return PersonNames.nameOf(context().data().names(), person);
   }
 
   private String capacity(PersonId person) {
-    Instant now = change().now();
+    Instant now = context().now();
     return CapacityFormatter.of(
-        person, change().data(), change().caller().framework(), LondonTime.dayOf(now));
+        person, context().data(), context().caller().framework(), LondonTime.dayOf(now));
   }
 }

@@ -39,7 +39,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
         ReadKind.ACCESS,
         reference,
         (request, opened) ->
-            entries(new CommandContext(request, CommandOptions.now())).view(opened));
+            handler(new CommandContext(request, CommandOptions.now())).view(opened));
   }
 
   /**
@@ -53,7 +53,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
             request ->
                 request
                     .open(reference)
-                    .filter(opened -> request.caller().inBusinessUnit())
+                    .filter(opened -> request.caller().canManageCases())
                     .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all())
                     .orElse(List.of()))
         .orElse(List.of());
@@ -70,21 +70,23 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
           ? new Outcome.NotFound<>("partnership")
           : new Outcome.Refused<>(List.of(Reason.input("reason", "Enter why you need access.")));
     }
-    return runner.write(
+    return runner.onPartnership(
         user,
+        reference.strip(),
         new AccessRequestCommand.AskAccess(reference, reason),
         options,
-        Optional.empty(),
-        context -> {
-          // ignore the caller's options, or a refusal would reveal that the case exists
-          entries(new CommandContext(context.request(), CommandOptions.now()))
-              .requestAccess(reference.strip(), reason);
-          return new CommandRunner.Written<>(new RequestAccepted(), reference.strip());
-        },
-        where -> Optional.of(new RequestAccepted()));
+        context -> recordRequest(context.request(), reference.strip(), reason),
+        () -> Optional.of(new RequestAccepted()));
   }
 
-  /** Executes an access command on a case. */
+  /** Ignores the caller's options, or a refusal would reveal that the case exists. */
+  private static RequestAccepted recordRequest(
+      RequestContext request, String reference, String reason) {
+    handler(new CommandContext(request, CommandOptions.now())).requestAccess(reference, reason);
+    return new RequestAccepted();
+  }
+
+  /** Executes an access command on a case. Unlike others, it needs no declarations first. */
   public Outcome<AccessResult> execute(
       TenantUser user, String reference, AccessCommand command, CommandOptions options) {
     return runner.write(
@@ -92,20 +94,20 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         Optional.of(reference),
-        context -> {
-          RequestContext.OpenedCase opened =
-              context
-                  .request()
-                  .open(reference)
-                  .orElseThrow(() -> RollbackException.notFound("case"));
-          AccessCommandHandler.Result result = entries(context).handle(opened, command);
-          return new CommandRunner.Written<>(
-              new AccessResult(result.row().reference(), result.open()), result.row().reference());
-        },
-        where -> Optional.of(new AccessResult(where, hasAccess(user, where))));
+        context -> handle(context, reference, command),
+        stored -> Optional.of(new AccessResult(stored, hasAccess(user, stored))));
   }
 
-  private static AccessCommandHandler entries(CommandContext context) {
+  private static CommandRunner.Written<AccessResult> handle(
+      CommandContext context, String reference, AccessCommand command) {
+    RequestContext.OpenedCase opened =
+        context.request().open(reference).orElseThrow(() -> RollbackException.notFound("case"));
+    AccessCommandHandler.Result result = handler(context).handle(opened, command);
+    return new CommandRunner.Written<>(
+        new AccessResult(result.row().reference(), result.open()), result.row().reference());
+  }
+
+  private static AccessCommandHandler handler(CommandContext context) {
     return new AccessCommandHandler(new CaseCommandHandler(context));
   }
 

@@ -72,6 +72,11 @@ public record AccessView(
       others = List.copyOf(others);
     }
 
+    /** Whether the caller may end this person's access. */
+    public boolean canRemove(Representative representative) {
+      return sets || !representative.contact();
+    }
+
     public boolean hasContact() {
       return named.stream().anyMatch(Representative::contact);
     }

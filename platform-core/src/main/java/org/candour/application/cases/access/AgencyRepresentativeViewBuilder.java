@@ -65,10 +65,10 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
 
   private List<AgencyRepresentatives> toViews(Set<String> agencies, boolean proposes) {
     Parties parties = Engine.parties(opened.caseFile(), opened.assessment());
-    Optional<RecentContactFinder> last =
+    Optional<RecentContactFinder> recentContacts =
         Optional.of(new RecentContactFinder(request)).filter(contacts -> proposes);
     return agencies.stream()
-        .map(agency -> of(agency, parties, last))
+        .map(agency -> of(agency, parties, recentContacts))
         .sorted(Comparator.comparing(AgencyRepresentatives::name, NameComparator.UK))
         .toList();
   }
@@ -78,7 +78,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
   }
 
   private AgencyRepresentatives of(
-      String agency, Parties parties, Optional<RecentContactFinder> last) {
+      String agency, Parties parties, Optional<RecentContactFinder> recentContacts) {
     AccessRecord record = Engine.access(opened.caseFile());
     Representatives part = record.representativesOf(agency);
     List<PersonId> people = peopleOf(agency);
@@ -102,8 +102,10 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
         toViews(free.stream(), part, people).sorted(BY_NAME).toList(),
         part.contact().isPresent()
             ? Optional.empty()
-            : last.flatMap(of -> proposed(agency, people, standIns, of)).map(PersonId::value),
-        last.isPresent());
+            : recentContacts
+                .flatMap(finder -> proposed(agency, people, standIns, finder))
+                .map(PersonId::value),
+        recentContacts.isPresent());
   }
 
   /**
@@ -111,12 +113,15 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
    * sole stand-in.
    */
   private Optional<PersonId> proposed(
-      String agency, List<PersonId> people, List<PersonId> standIns, RecentContactFinder last) {
+      String agency,
+      List<PersonId> people,
+      List<PersonId> standIns,
+      RecentContactFinder recentContacts) {
     Set<PersonId> contacts = new AgencyStandIns(authority()).contacts(agency);
     return people.stream()
         .filter(contacts::contains)
         .findFirst()
-        .or(() -> last.of(agency, people))
+        .or(() -> recentContacts.of(agency, people))
         .or(() -> standIns.size() == 1 ? Optional.of(standIns.get(0)) : Optional.empty());
   }
 
@@ -153,15 +158,14 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
                 request.caller().inBusinessUnit()
                     ? request.data().telephone(person)
                     : Optional.empty(),
-                request
-                    .data()
-                    .cover(person, day)
-                    .map(
-                        coverPeriod ->
-                            new StandsIn(
-                                coverPeriod.by().value(),
-                                name(coverPeriod.by()),
-                                coverPeriod.until()))));
+                cover(person, day)));
+  }
+
+  private Optional<StandsIn> cover(PersonId person, LocalDate day) {
+    return request
+        .data()
+        .cover(person, day)
+        .map(period -> new StandsIn(period.by().value(), name(period.by()), period.until()));
   }
 
   private String name(PersonId person) {

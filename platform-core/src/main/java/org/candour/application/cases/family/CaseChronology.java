@@ -19,6 +19,7 @@ import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.text.FrameworkNames;
@@ -195,8 +196,8 @@ public record CaseChronology(
         Locale.UK,
         "%,d %s from %d %s",
         events.size(),
-        events.size() == 1 ? "event" : "events",
+        Plural.choose(events.size(), "event", "events"),
         agencies,
-        agencies == 1 ? "agency" : "agencies");
+        Plural.choose(agencies, "agency", "agencies"));
   }
 }

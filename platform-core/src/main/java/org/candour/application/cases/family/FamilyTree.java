@@ -24,9 +24,9 @@ final class FamilyTree {
    * @param kind {@code PARENT} if all that is known is that they have a child together
    */
   record Couple(String first, String second, Relationship.Kind kind) {
-    boolean joins(String one, String other) {
-      return (first.equals(one) && second.equals(other))
-          || (first.equals(other) && second.equals(one));
+    boolean joins(String person, String other) {
+      return (first.equals(person) && second.equals(other))
+          || (first.equals(other) && second.equals(person));
     }
   }
 
@@ -79,9 +79,9 @@ final class FamilyTree {
         && generation(tie.to()) - generation(tie.from()) == step(tie);
   }
 
-  private void addCouple(String one, String other, Relationship.Kind kind) {
-    if (couples.stream().noneMatch(couple -> couple.joins(one, other))) {
-      couples.add(new Couple(one, other, kind));
+  private void addCouple(String person, String other, Relationship.Kind kind) {
+    if (couples.stream().noneMatch(couple -> couple.joins(person, other))) {
+      couples.add(new Couple(person, other, kind));
     }
   }
 

@@ -152,9 +152,10 @@ final class GenogramPainter {
   }
 
   /** Returns the height of the line between partners, which passes over anyone between them. */
-  private int level(String one, String other) {
-    long between = Math.round(Math.abs(layout.column(one) - layout.column(other))) - 1;
-    return between == 0 ? y(one) : y(one) - SYMBOL_SIZE - (between % 2 == 1 ? 8 : 14);
+  private int level(String person, String other) {
+    long between = Math.round(Math.abs(layout.column(person) - layout.column(other))) - 1;
+    int clearance = between % 2 == 1 ? 8 : 14;
+    return between == 0 ? y(person) : y(person) - SYMBOL_SIZE - clearance;
   }
 
   private void join(FamilyTree.SiblingGroup group) {
@@ -206,7 +207,12 @@ final class GenogramPainter {
     }
     if (member.hasDied()) {
       used.add(Symbol.DIED);
-      int reach = symbol == Symbol.MALE ? SYMBOL_SIZE : symbol == Symbol.FEMALE ? 15 : 11;
+      int reach =
+          switch (symbol) {
+            case MALE -> SYMBOL_SIZE;
+            case FEMALE -> 15;
+            default -> 11;
+          };
       shapes.addAll(GenogramSymbols.draw(Symbol.DIED, x, y, reach, fill, ink));
     } else {
       member

@@ -32,7 +32,7 @@ record AttachFileHandler(
     CommandRunner runner,
     QueryRunner queries,
     TenantUser user,
-    AttachmentTarget where,
+    AttachmentTarget target,
     CommandOptions options) {
   /** A placeholder file, used to check permission before the upload is read. */
   private static final UploadReceiver.ReceivedFile PLACEHOLDER =
@@ -55,20 +55,20 @@ record AttachFileHandler(
 
   /** Whether people beyond a case's readers could open the file. */
   boolean isShared() {
-    return !(where instanceof AttachmentTarget.InCase target)
+    return !(target instanceof AttachmentTarget.InCase caseTarget)
         || queries
             .read(
                 user,
                 request ->
                     request
-                        .open(where.subject())
+                        .open(target.subject())
                         .filter(
                             opened ->
                                 new SharedTexts(
                                         request,
                                         Optional.of(opened.row()),
                                         opened.journal().entries())
-                                    .includes(inCase(target, PLACEHOLDER, Optional.empty())))
+                                    .includes(inCase(caseTarget, PLACEHOLDER, Optional.empty())))
                         .isPresent())
             .orElse(true);
   }
@@ -80,97 +80,98 @@ record AttachFileHandler(
 
   /** Returns the sequence number of the entry, or empty if the request repeats an earlier one. */
   Outcome<Optional<Long>> attach(
-      UploadReceiver.ReceivedFile taken, Optional<Long> replaces, Optional<String> text) {
+      UploadReceiver.ReceivedFile upload, Optional<Long> replaces, Optional<String> text) {
     return runner.write(
         user,
-        command(taken, replaces),
+        command(upload, replaces),
         options,
-        Optional.of(where.subject()),
+        Optional.of(target.subject()),
         context ->
             new CommandRunner.Written<>(
                 Optional.of(
                     write(
                         new CommandContext(context.request(), options, (request, file) -> text),
-                        taken,
+                        upload,
                         replaces)),
-                where.replyKey()),
+                target.replyKey()),
         before -> Optional.of(Optional.empty()));
   }
 
   private FileCommand.AttachFile command(
-      UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+      UploadReceiver.ReceivedFile upload, Optional<Long> replaces) {
     Optional<ReviewStepKey> of =
-        where instanceof AttachmentTarget.InCase inCase ? inCase.of() : Optional.empty();
+        target instanceof AttachmentTarget.InCase inCase ? inCase.of() : Optional.empty();
     return new FileCommand.AttachFile(
         of.map(ReviewStepKey::review),
         of.map(ReviewStepKey::step),
-        where instanceof AttachmentTarget.InCase otherInCase
+        target instanceof AttachmentTarget.InCase otherInCase
             ? otherInCase.agency()
             : Optional.empty(),
         replaces,
-        taken.name(),
-        taken.hash());
+        upload.name(),
+        upload.hash());
   }
 
   private void validate(
-      CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
-    if (where instanceof AttachmentTarget.AtMeeting at && at.item().isPresent()) {
-      papers(context, at).validate(context, paper(at, taken, replaces));
-    } else if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
-      MeetingFiles.validate(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+      CommandContext context, UploadReceiver.ReceivedFile upload, Optional<Long> replaces) {
+    if (target instanceof AttachmentTarget.AtMeeting at && at.item().isPresent()) {
+      papers(context, at).validate(context, paper(at, upload, replaces));
+    } else if (target instanceof AttachmentTarget.AtMeeting atMeeting) {
+      MeetingFiles.validate(context, atMeeting.body(), atMeeting(atMeeting, upload, replaces));
     } else {
-      RequestContext.OpenedCase opened = context.openCase(where.subject());
+      RequestContext.OpenedCase opened = context.openCase(target.subject());
       CommandContext.requireAccepted(
           Engine.validate(
               opened.caseFile(),
               opened.assessment(),
-              context.proposal(List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))));
+              context.proposal(
+                  List.of(inCase((AttachmentTarget.InCase) target, upload, replaces)))));
     }
   }
 
   /** Returns the sequence number of the new entry. */
   private long write(
-      CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
-    if (taken.equals(PLACEHOLDER)) {
-      validate(context, taken, replaces);
+      CommandContext context, UploadReceiver.ReceivedFile upload, Optional<Long> replaces) {
+    if (upload.equals(PLACEHOLDER)) {
+      validate(context, upload, replaces);
       throw RollbackException.notFound("file");
     }
     String subject;
     long sequence;
-    if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
+    if (target instanceof AttachmentTarget.AtMeeting atMeeting) {
       subject = Ids.ofBody(atMeeting.body());
       sequence =
           atMeeting.item().isPresent()
-              ? papers(context, atMeeting).attach(context, paper(atMeeting, taken, replaces))
+              ? papers(context, atMeeting).attach(context, paper(atMeeting, upload, replaces))
               : MeetingFiles.attach(
-                  context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+                  context, atMeeting.body(), atMeeting(atMeeting, upload, replaces));
     } else {
       CaseCommandHandler handler = new CaseCommandHandler(context);
-      RequestContext.OpenedCase opened = context.openCase(where.subject());
+      RequestContext.OpenedCase opened = context.openCase(target.subject());
       subject = opened.row().id();
       handler.append(
           opened.row(),
           opened.journal(),
-          List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)));
+          List.of(inCase((AttachmentTarget.InCase) target, upload, replaces)));
       sequence = opened.journal().entries().size() + 1L;
     }
     if (!context
         .tx()
         .repository(FileRepository.class)
-        .attach(context.partnership(), taken.id(), subject, sequence)) {
+        .attach(context.partnership(), upload.id(), subject, sequence)) {
       throw new IllegalStateException("Uploaded file not found");
     }
     return sequence;
   }
 
   private static FileAttached inCase(
-      AttachmentTarget.InCase inCase, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+      AttachmentTarget.InCase inCase, UploadReceiver.ReceivedFile upload, Optional<Long> replaces) {
     return new FileAttached(
         inCase.of().map(ReviewStepKey::review),
         inCase.of().map(ReviewStepKey::step),
         inCase.agency(),
-        file(taken, replaces),
-        answers(taken),
+        file(upload, replaces),
+        answers(upload),
         inCase.document().map(FileEvent.VersionOf::next));
   }
 
@@ -179,25 +180,25 @@ record AttachFileHandler(
   }
 
   private static PaperAttached paper(
-      AttachmentTarget.AtMeeting at, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+      AttachmentTarget.AtMeeting at, UploadReceiver.ReceivedFile upload, Optional<Long> replaces) {
     return new PaperAttached(
-        at.meeting(), at.item().orElseThrow(), file(taken, replaces), answers(taken));
+        at.meeting(), at.item().orElseThrow(), file(upload, replaces), answers(upload));
   }
 
   private static MeetingFileAttached atMeeting(
       AttachmentTarget.AtMeeting atMeeting,
-      UploadReceiver.ReceivedFile taken,
+      UploadReceiver.ReceivedFile upload,
       Optional<Long> replaces) {
-    return new MeetingFileAttached(atMeeting.meeting(), file(taken, replaces), answers(taken));
+    return new MeetingFileAttached(atMeeting.meeting(), file(upload, replaces), answers(upload));
   }
 
-  private static AttachedFile file(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
-    return new AttachedFile(taken.id(), taken.type(), taken.length(), taken.sealed(), replaces);
+  private static AttachedFile file(UploadReceiver.ReceivedFile upload, Optional<Long> replaces) {
+    return new AttachedFile(upload.id(), upload.type(), upload.length(), upload.sealed(), replaces);
   }
 
-  private static Map<String, Value> answers(UploadReceiver.ReceivedFile taken) {
+  private static Map<String, Value> answers(UploadReceiver.ReceivedFile upload) {
     return Map.of(
-        AttachedFile.NAME, new Value.Text(taken.name()),
-        AttachedFile.HASH, new Value.Text(taken.hash()));
+        AttachedFile.NAME, new Value.Text(upload.name()),
+        AttachedFile.HASH, new Value.Text(upload.hash()));
   }
 }

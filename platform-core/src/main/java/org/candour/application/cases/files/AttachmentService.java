@@ -32,12 +32,15 @@ import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.meetings.MeetingFiles;
 import org.candour.application.meetings.MeetingService;
+import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewLoader;
 import org.candour.application.meetings.business.ItemPapers;
 import org.candour.document.inspect.TextBlock;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.ReviewDocuments;
 
 /**
@@ -78,9 +81,9 @@ public class AttachmentService {
           RejectedFileException.tooLarge(FileNameSanitiser.of(sent.name()), storage.largest());
       return new Outcome.Refused<>(List.of(rejected.reason()));
     }
-    UploadReceiver.ReceivedFile taken;
+    UploadReceiver.ReceivedFile upload;
     try {
-      taken =
+      upload =
           new UploadReceiver(user.partnership(), store, storage)
               .receive(sent.name(), sent.content(), queries.now());
     } catch (RejectedFileException rejected) {
@@ -90,19 +93,19 @@ public class AttachmentService {
       Outcome<FileView> outcome =
           OutcomeMapper.map(
               attaching.attach(
-                  taken,
+                  upload,
                   sent.replaces(),
-                  attaching.isShared() ? Optional.of(storedText(user, taken)) : Optional.empty()),
-              sequence -> findAttached(user, target, sequence, taken.hash()));
+                  attaching.isShared() ? Optional.of(storedText(user, upload)) : Optional.empty()),
+              sequence -> findAttached(user, target, sequence, upload.hash()));
       if (outcome instanceof Outcome.Done<FileView> done
           && done.result().state() == FileView.State.OPENS
-          && taken.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
+          && upload.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
         new AttachmentIndexer(user.partnership(), store, storage).index(done.result().file());
         return OutcomeMapper.map(outcome, file -> Optional.of(withReadResult(user, file)));
       }
       return outcome;
     } finally {
-      removeUnlessAttached(user, taken.id());
+      removeUnlessAttached(user, upload.id());
     }
   }
 
@@ -191,18 +194,12 @@ public class AttachmentService {
     return new ItemPapers(request, at.body(), at.meeting(), at.item().orElseThrow())
         .entries()
         .map(
-            entries -> {
-              List<FileView> papers = files(request, Ids.ofBody(at.body()), entries);
-              boolean mayAttach = mayAttach(request, at);
-              return new FilesView(
-                  request.caller(),
-                  Optional.empty(),
-                  new MeetingViewLoader(request).of(at.body(), at.meeting()),
-                  papers,
-                  storage.largest(),
-                  mayAttach,
-                  sequences(papers, file -> mayAttach));
-            });
+            entries ->
+                meetingFiles(
+                    request,
+                    at,
+                    new MeetingViewLoader(request).of(at.body(), at.meeting()),
+                    entries));
   }
 
   private Optional<FilesView> atMeeting(
@@ -211,29 +208,33 @@ public class AttachmentService {
       return papers(request, atMeeting);
     }
     MeetingFiles files = new MeetingFiles(request);
-    return files
-        .open(atMeeting.body(), atMeeting.meeting())
-        .map(
-            view -> {
-              view.cases()
-                  .keySet()
-                  .forEach(
-                      id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
-              List<FileView> attached =
-                  files(
-                      request,
-                      Ids.ofBody(atMeeting.body()),
-                      files.entries(atMeeting.body(), atMeeting.meeting()));
-              boolean mayAttach = mayAttach(request, atMeeting);
-              return new FilesView(
-                  request.caller(),
-                  Optional.empty(),
-                  Optional.of(view),
-                  attached,
-                  storage.largest(),
-                  mayAttach,
-                  sequences(attached, file -> mayAttach));
-            });
+    Optional<MeetingView> meeting = files.open(atMeeting.body(), atMeeting.meeting());
+    if (meeting.isEmpty()) {
+      return Optional.empty();
+    }
+    for (String caseId : meeting.get().cases().keySet()) {
+      request.accessLog().logAccess(request.caller(), ReadKind.MEETING, caseId);
+    }
+    return Optional.of(
+        meetingFiles(
+            request, atMeeting, meeting, files.entries(atMeeting.body(), atMeeting.meeting())));
+  }
+
+  private FilesView meetingFiles(
+      RequestContext request,
+      AttachmentTarget.AtMeeting target,
+      Optional<MeetingView> meeting,
+      List<JournalEntry> entries) {
+    List<FileView> files = files(request, Ids.ofBody(target.body()), entries);
+    boolean mayAttach = mayAttach(request, target);
+    return new FilesView(
+        request.caller(),
+        Optional.empty(),
+        meeting,
+        files,
+        storage.largest(),
+        mayAttach,
+        sequences(files, file -> mayAttach));
   }
 
   /**
@@ -246,8 +247,7 @@ public class AttachmentService {
     Map<String, FileRow> rows =
         request.tx().repository(FileRepository.class).of(request.partnership(), subject).stream()
             .collect(Collectors.toMap(FileRow::id, Function.identity()));
-    Map<String, String> names = request.data().names();
-    return FileView.in(journal, rows, person -> names.getOrDefault(person, person));
+    return FileView.in(journal, rows, request.data().names());
   }
 
   /**
@@ -295,23 +295,17 @@ public class AttachmentService {
    * The mark goes in the name of the download, because changing the content would change its hash.
    */
   private static FileView markedIfDraft(FileView file, RequestContext.OpenedCase opened) {
-    return file.of()
-        .flatMap(key -> opened.assessment().review(key.review()))
-        .map(review -> ReviewDocuments.of(review, opened.journal().entries()))
-        .flatMap(
-            documents ->
-                documents.versions().stream()
-                    .filter(version -> version.sequence() == file.sequence())
-                    .filter(
-                        version ->
-                            documents.isDraft(
-                                version,
-                                opened
-                                    .caseFile()
-                                    .frameworks()
-                                    .version(documents.review().version())
-                                    .orElseThrow()))
-                    .findFirst())
+    Optional<ReviewStatus> review =
+        file.of().flatMap(key -> opened.assessment().review(key.review()));
+    if (review.isEmpty()) {
+      return file;
+    }
+    ReviewDocuments documents = ReviewDocuments.of(review.get(), opened.journal().entries());
+    Optional<Framework> policy = opened.caseFile().frameworks().version(review.get().version());
+    return documents.versions().stream()
+        .filter(version -> version.sequence() == file.sequence())
+        .filter(version -> documents.isDraft(version, policy.orElseThrow()))
+        .findFirst()
         .map(version -> file.named("UNPUBLISHED DRAFT v" + version.number() + " - " + file.name()))
         .orElse(file);
   }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.domain.criteria.Value;
@@ -15,6 +14,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -77,7 +77,7 @@ public record FileView(
    * @param rows the storage rows, by file id
    */
   static List<FileView> in(
-      List<JournalEntry> journal, Map<String, FileRow> rows, Function<String, String> names) {
+      List<JournalEntry> journal, Map<String, FileRow> rows, Map<String, String> names) {
     Map<Long, KnownEntry> validEntries =
         Journal.of(journal).known().stream()
             .filter(known -> known.isActive() && known.event().attachedFile().isPresent())
@@ -98,14 +98,14 @@ public record FileView(
 
   private static List<FileView> earlier(
       KnownEntry newest,
-      Map<Long, KnownEntry> standing,
+      Map<Long, KnownEntry> validEntries,
       Map<String, FileRow> rows,
-      Function<String, String> names) {
+      Map<String, String> names) {
     List<FileView> earlier = new ArrayList<>();
-    Optional<KnownEntry> before = before(newest, standing);
+    Optional<KnownEntry> before = before(newest, validEntries);
     while (before.isPresent()) {
       earlier.add(of(before.get(), rows, names, List.of()));
-      before = before(before.get(), standing);
+      before = before(before.get(), validEntries);
     }
     return earlier;
   }
@@ -113,17 +113,17 @@ public record FileView(
   /**
    * Returns the previous version. Only earlier entries count, so following the chain terminates.
    */
-  private static Optional<KnownEntry> before(KnownEntry known, Map<Long, KnownEntry> standing) {
+  private static Optional<KnownEntry> before(KnownEntry known, Map<Long, KnownEntry> validEntries) {
     return file(known)
         .replaces()
         .filter(sequence -> sequence < known.sequence())
-        .flatMap(sequence -> Optional.ofNullable(standing.get(sequence)));
+        .flatMap(sequence -> Optional.ofNullable(validEntries.get(sequence)));
   }
 
   private static FileView of(
       KnownEntry known,
       Map<String, FileRow> rows,
-      Function<String, String> names,
+      Map<String, String> names,
       List<FileView> earlier) {
     Optional<FileRow> row = Optional.ofNullable(rows.get(file(known).id()));
     Optional<FileAttached> inCase =
@@ -137,7 +137,7 @@ public record FileView(
         inCase.flatMap(FileAttached::agency),
         text(known, AttachedFile.NAME),
         text(known, AttachedFile.HASH),
-        names.apply(known.entry().metadata().by().person().value()),
+        PersonNames.nameOf(names, known.entry().metadata().by().person()),
         known.entry().metadata().recorded(),
         state(row),
         row.filter(FileRow::unreadable).isPresent(),

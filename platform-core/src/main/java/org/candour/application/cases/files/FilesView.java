@@ -38,6 +38,15 @@ public record FilesView(
     return all().filter(file -> file.sequence() == sequence).findFirst();
   }
 
+  /** Whether the user may attach a new version of this file. */
+  public boolean canReplace(FileView file) {
+    return file.state() != FileView.State.ERASED && replaceable.contains(file.sequence());
+  }
+
+  public boolean canErase(FileView file) {
+    return file.state() != FileView.State.ERASED && caller.canErase();
+  }
+
   private Stream<FileView> all() {
     return files.stream().flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()));
   }

@@ -160,10 +160,11 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     String text = field.kind() == FieldKind.NARRATIVE ? row.text(field.id()) : row.line(field.id());
     String lower = text.toLowerCase(Locale.UK);
     if (field.kind() != FieldKind.YES_NO) {
+      if (lower.equals("not known")) {
+        return Optional.of(new Value.NotKnown());
+      }
       return Optional.of(
-          lower.equals("not known")
-              ? new Value.NotKnown()
-              : new Value.Text(field.id().equals(Chronology.TIME) ? time(row, field.id()) : text));
+          new Value.Text(field.id().equals(Chronology.TIME) ? time(row, field.id()) : text));
     }
     if (YES.contains(lower) || NO.contains(lower)) {
       return Optional.of(new Value.YesNo(YES.contains(lower)));

@@ -30,10 +30,6 @@ import org.candour.proof.ByteString;
 record ReturnCommandHandler(
     CommandContext context, RequestContext.OpenedCase opened, ReturnLocator at) {
 
-  static ReturnCommandHandler of(CommandContext context, ReturnLocator locator) {
-    return new ReturnCommandHandler(context, context.openCase(locator.reference()), locator);
-  }
-
   private ReturnViewBuilder views() {
     return new ReturnViewBuilder(context.request(), opened);
   }

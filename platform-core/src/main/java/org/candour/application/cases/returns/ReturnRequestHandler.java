@@ -53,8 +53,7 @@ final class ReturnRequestHandler {
   }
 
   RequestReceipt execute() {
-    open();
-    if (!context.caller().inBusinessUnit()) {
+    if (!context.caller().canManageCases()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can request or chase returns."));
     }

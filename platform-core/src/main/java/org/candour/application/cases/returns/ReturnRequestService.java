@@ -31,16 +31,14 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
   /** Executes the command. A repeat of an earlier request changes nothing and has no receipt. */
   public Outcome<Optional<RequestReceipt>> execute(
       TenantUser user, String reference, ReturnRequestCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context ->
-            new CommandRunner.Written<>(
-                Optional.of(new ReturnRequestHandler(context, reference, command).execute()),
-                reference),
-        where -> Optional.of(Optional.empty()));
+        (context, opened) ->
+            Optional.of(new ReturnRequestHandler(context, reference, command).execute()),
+        () -> Optional.of(Optional.empty()));
   }
 
   /**
@@ -54,7 +52,7 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
             request ->
                 request
                     .open(reference)
-                    .filter(opened -> request.caller().inBusinessUnit())
+                    .filter(opened -> request.caller().canManageCases())
                     .map(opened -> respondents(request, opened))
                     .orElse(Map.of()))
         .orElse(Map.of());
@@ -71,7 +69,7 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
             .flatMap(step -> step.agencies().stream().filter(a -> !step.byAgency().containsKey(a)))
             .distinct()
             .toList();
-    if (outstanding.isEmpty() || !request.caller().inBusinessUnit()) {
+    if (outstanding.isEmpty() || !request.caller().canManageCases()) {
       return Map.of();
     }
     RespondentFinder finder = new RespondentFinder(request, opened.row());

@@ -16,11 +16,13 @@ import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.returns.DraftReturnRepository;
 import org.candour.application.common.store.returns.ReturnApprovalRow;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
+import org.candour.domain.tenancy.PersonNames;
 
 /**
  * Reads and writes agency returns. Until it is submitted, a return is visible only to people at
@@ -67,7 +69,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
             request ->
                 request
                     .open(reference)
-                    .filter(opened -> request.caller().inBusinessUnit())
+                    .filter(opened -> request.caller().canManageCases())
                     .map(opened -> lastEmailed(request, opened.row().id()))
                     .orElse(Map.of()))
         .orElse(Map.of());
@@ -106,45 +108,45 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   private static Optional<PendingReturnApproval> waiting(
       RequestContext request, ReturnApprovalRow row) {
     boolean manager = row.manager().equals(request.caller().user().person());
-    boolean back = row.handedBack().isPresent();
-    if (manager && back) {
+    boolean handedBack = row.handedBack().isPresent();
+    if (manager && handedBack) {
       return Optional.empty();
     }
-    Map<String, String> names = request.data().names();
-    String other = row.manager().value();
-    return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), row.of().subject())
-        .map(
-            caseRow ->
-                new PendingReturnApproval(
-                    new ReturnLocator(
-                        caseRow.reference(), row.of().review(), row.of().step(), row.of().agency()),
-                    caseRow.reference()
-                        + (manager
-                            ? ": approve a return"
-                            : back
-                                ? ": your return needs changes"
-                                : ": your return is waiting for approval by "
-                                    + names.getOrDefault(other, other)),
-                    manager || back));
+    Optional<CaseRow> caseRow =
+        request.tx().cases().byId(request.partnership(), row.of().subject());
+    if (caseRow.isEmpty()) {
+      return Optional.empty();
+    }
+    String reference = caseRow.get().reference();
+    String status = manager ? "approve a return" : statusForAuthor(request, row);
+    return Optional.of(
+        new PendingReturnApproval(
+            new ReturnLocator(reference, row.of().review(), row.of().step(), row.of().agency()),
+            reference + ": " + status,
+            manager || handedBack));
+  }
+
+  private static String statusForAuthor(RequestContext request, ReturnApprovalRow row) {
+    return row.handedBack().isPresent()
+        ? "your return needs changes"
+        : "your return is waiting for approval by "
+            + PersonNames.nameOf(request.data().names(), row.manager());
   }
 
   /** Saves, submits or withdraws a return. */
   public Outcome<ReturnLocator> execute(
       TenantUser user, String reference, ReturnCommand command, CommandOptions options) {
     ReturnLocator locator = at(reference, command);
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          ReturnCommandHandler.of(context, locator).execute(command);
-          return new CommandRunner.Written<>(locator, reference);
+        (context, opened) -> {
+          new ReturnCommandHandler(context, opened, locator).execute(command);
+          return locator;
         },
-        where -> Optional.of(locator));
+        () -> Optional.of(locator));
   }
 
   private static ReturnLocator at(String reference, ReturnCommand command) {

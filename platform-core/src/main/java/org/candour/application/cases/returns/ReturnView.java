@@ -91,6 +91,16 @@ public record ReturnView(
   public record Sent(
       long sequence, String by, EventTime when, String answer, Optional<Instant> read) {}
 
+  /** Whether the return is waiting for the viewer's approval. */
+  public boolean canApprove() {
+    return word.filter(request -> request.theirs() && request.handedBack().isEmpty()).isPresent();
+  }
+
+  /** Whether it has been sent and not yet read. */
+  public boolean canWithdraw() {
+    return sent.filter(submission -> submission.read().isEmpty()).isPresent();
+  }
+
   /** Who will be able to read it once it is sent. */
   public List<String> readers() {
     return inCase
@@ -128,8 +138,10 @@ public record ReturnView(
   public List<PathwayQuestion> questions() {
     return askedQuestions.stream()
         .filter(
-            ask -> ask.onlyFor().isEmpty() || !ask.onlyFor().stream().allMatch(this::isRuledOut))
-        .filter(ask -> !knownAnswers().containsKey(ask.field().id()))
+            question ->
+                question.onlyFor().isEmpty()
+                    || !question.onlyFor().stream().allMatch(this::isRuledOut))
+        .filter(question -> !knownAnswers().containsKey(question.field().id()))
         .toList();
   }
 
@@ -139,30 +151,38 @@ public record ReturnView(
    */
   public Map<String, Value> knownAnswers() {
     return askedQuestions.stream()
-        .filter(ask -> !duty().agreedFirst() && knownFact(ask).isPresent() && !isContradicted(ask))
+        .filter(
+            question ->
+                !duty().agreedFirst()
+                    && knownFact(question).isPresent()
+                    && !isContradicted(question))
         .collect(
             Collectors.toMap(
-                ask -> ask.field().id(),
-                ask -> knownFact(ask).orElseThrow(),
+                question -> question.field().id(),
+                question -> knownFact(question).orElseThrow(),
                 (first, second) -> first));
   }
 
   private boolean isRuledOut(String response) {
     return askedQuestions.stream()
-        .filter(ask -> ask.onlyFor().contains(response))
-        .filter(ask -> ask.rule().filter(rule -> rule.level() == Enforcement.REFUSE).isPresent())
+        .filter(question -> question.onlyFor().contains(response))
+        .filter(
+            question ->
+                question.rule().filter(rule -> rule.level() == Enforcement.REFUSE).isPresent())
         .anyMatch(this::isContradicted);
   }
 
-  private boolean isContradicted(PathwayQuestion ask) {
-    return knownFact(ask).flatMap(fact -> ask.validate(Map.of(ask.field().id(), fact))).isPresent();
+  private boolean isContradicted(PathwayQuestion question) {
+    return knownFact(question)
+        .flatMap(fact -> question.validate(Map.of(question.field().id(), fact)))
+        .isPresent();
   }
 
   /** Only the viewer's own view of the facts is used, so that the form discloses nothing more. */
-  private Optional<Value> knownFact(PathwayQuestion ask) {
-    return ask.mustBe().isEmpty()
+  private Optional<Value> knownFact(PathwayQuestion question) {
+    return question.mustBe().isEmpty()
         ? Optional.empty()
-        : Optional.of(inCase.assessment().facts().of(ask.field().id()).open())
+        : Optional.of(inCase.assessment().facts().of(question.field().id()).open())
             .filter(fact -> fact instanceof Value.YesNo || fact instanceof Value.Choice);
   }
 

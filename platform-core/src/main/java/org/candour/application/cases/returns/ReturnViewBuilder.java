@@ -1,7 +1,6 @@
 package org.candour.application.cases.returns;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseViewBuilder;
@@ -11,10 +10,13 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.returns.DraftAnswerRow;
 import org.candour.application.common.store.returns.DraftReturnRepository;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
@@ -76,38 +78,39 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   Optional<ReturnView> of(ReturnLocator locator) {
-    return stepStatus(locator)
-        .map(
-            status ->
-                new ReturnView(
-                    new CaseViewBuilder(request).ofCase(opened, Optional.empty()),
-                    locator,
-                    request.caller().framework().register().agencyName(locator.agency()),
-                    status,
-                    status.step().questions().stream()
-                        .filter(
-                            question ->
-                                question.applies(
-                                    question.onlyFor().stream().findFirst().orElse(""),
-                                    opened.assessment().facts()))
-                        .toList(),
-                    requestMessage(locator),
-                    saved(locator).stream().map(this::toSavedAnswer).toList(),
-                    entry(locator).map(known -> sent(known, status, locator)),
-                    approval(locator),
-                    ((Step.Obligation) status.step()).agreedFirst()
-                        ? new AgencyColleagueFinder(request, opened)
-                            .of(locator.agency()).stream()
-                                .map(
-                                    person ->
-                                        new ReturnView.Colleague(person, name(person.value())))
-                                .toList()
-                        : List.of(),
-                    chosen(locator)
-                        .map(
-                            row ->
-                                ((Value.Choice) JournalFormat.readValue(row.content().array()))
-                                    .option())));
+    return stepStatus(locator).map(status -> view(locator, status));
+  }
+
+  private ReturnView view(ReturnLocator locator, StepStatus status) {
+    boolean needsApproval = ((Step.Obligation) status.step()).agreedFirst();
+    return new ReturnView(
+        new CaseViewBuilder(request).ofCase(opened, Optional.empty()),
+        locator,
+        request.caller().framework().register().agencyName(locator.agency()),
+        status,
+        status.step().questions().stream().filter(this::appliesToCase).toList(),
+        requestMessage(locator),
+        saved(locator).stream().map(this::toSavedAnswer).toList(),
+        entry(locator).map(known -> sent(known, status, locator)),
+        approval(locator),
+        needsApproval ? colleagues(locator.agency()) : List.of(),
+        chosen(locator).map(ReturnViewBuilder::option));
+  }
+
+  private boolean appliesToCase(PathwayQuestion question) {
+    String anyOption = question.onlyFor().stream().findFirst().orElse("");
+    return question.applies(anyOption, opened.assessment().facts());
+  }
+
+  private List<ReturnView.Colleague> colleagues(String agency) {
+    AgencyColleagueFinder finder = new AgencyColleagueFinder(request, opened);
+    return finder.of(agency).stream()
+        .map(person -> new ReturnView.Colleague(person, name(person)))
+        .toList();
+  }
+
+  private static String option(DraftAnswerRow row) {
+    return ((Value.Choice) JournalFormat.readValue(row.content().array())).option();
   }
 
   private Optional<ReturnView.Approval> approval(ReturnLocator locator) {
@@ -118,8 +121,8 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         .map(
             row ->
                 new ReturnView.Approval(
-                    name(row.writer().value()),
-                    name(row.manager().value()),
+                    name(row.writer()),
+                    name(row.manager()),
                     row.at(),
                     row.manager().equals(request.caller().user().person()),
                     row.answer(),
@@ -129,16 +132,13 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   private Optional<String> requestMessage(ReturnLocator locator) {
     return Journal.of(opened.journal().entries())
         .asOf(request.now())
-        .active()
+        .active(AgenciesAsked.class)
         .filter(
-            known ->
-                known.event() instanceof AgenciesAsked agenciesAsked
-                    && agenciesAsked.review().equals(locator.review())
-                    && agenciesAsked.step().equals(locator.step())
-                    && agenciesAsked.agencies().contains(locator.agency()))
-        .flatMap(known -> Stream.ofNullable(known.event().answers().get(AgenciesAsked.WORDS)))
+            asked -> asked.review().equals(locator.review()) && asked.step().equals(locator.step()))
+        .filter(asked -> asked.agencies().contains(locator.agency()))
+        .flatMap(asked -> Stream.ofNullable(asked.answers().get(AgenciesAsked.WORDS)))
         .reduce((first, last) -> last)
-        .map(words -> words.open().displayText());
+        .map(message -> message.open().displayText());
   }
 
   /** Returns the draft's answers to questions. */
@@ -162,14 +162,13 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     return new ReturnView.Saved(
         row.field(),
         JournalFormat.readValue(row.content().array()),
-        name(row.person().value()),
+        name(row.person()),
         row.at(),
         row.number());
   }
 
-  private String name(String person) {
-    Map<String, String> names = request.data().names();
-    return names.getOrDefault(person, person);
+  private String name(PersonId person) {
+    return PersonNames.nameOf(request.data().names(), person);
   }
 
   /** Returns the agency's submission, unless it was withdrawn or the step has to be repeated. */
@@ -198,7 +197,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   private ReturnView.Sent sent(KnownEntry known, StepStatus status, ReturnLocator locator) {
     return new ReturnView.Sent(
         known.sequence(),
-        name(known.entry().metadata().by().person().value()),
+        name(known.entry().metadata().by().person()),
         known.happened(),
         status.byAgency().getOrDefault(locator.agency(), ""),
         new ReturnReadCheck(request, opened, locator.review())

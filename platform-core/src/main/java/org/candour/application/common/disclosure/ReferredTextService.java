@@ -11,6 +11,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -144,36 +145,38 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
   /** Returns the id of the text that was confirmed. */
   public Outcome<String> confirm(
       TenantUser user, DisclosureCommand.ConfirmMatches command, CommandOptions options) {
-    return runner.write(
+    return runner.onPartnership(
         user,
+        "confirmed",
         command,
         options,
-        Optional.empty(),
-        context -> {
-          Open open =
-              open(context.request())
-                  .filter(found -> found.view().id().equals(command.item()))
-                  .findFirst()
-                  .orElseThrow(
-                      () ->
-                          RollbackException.refused(
-                              Reason.integrity(
-                                  "item", "That text no longer needs to be checked.")));
-          if (command.reason().isBlank()) {
-            throw RollbackException.refused(Reason.input("reason", "Enter why it can be shared."));
-          }
-          List<JournalEntry> journal = open.texts().journal();
-          JournalEntry entry =
-              new DisclosureGate(context)
-                  .confirmation(journal.get(journal.size() - 1), open.matches(), command.reason());
-          new ServiceEntries(context.partnership(), context.tx(), context.data(), context.now())
-              .append(open.view().task().subject(), entry);
-          context
-              .tx()
-              .repository(DisclosureRepository.class)
-              .remove(context.partnership(), open.view().task());
-          return new CommandRunner.Written<>(command.item(), "confirmed");
-        },
-        where -> Optional.of(command.item()));
+        context -> recordConfirmation(context, command),
+        () -> Optional.of(command.item()));
+  }
+
+  private static String recordConfirmation(
+      CommandContext context, DisclosureCommand.ConfirmMatches command) {
+    Open open =
+        open(context.request())
+            .filter(found -> found.view().id().equals(command.item()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    RollbackException.refused(
+                        Reason.integrity("item", "That text no longer needs to be checked.")));
+    if (command.reason().isBlank()) {
+      throw RollbackException.refused(Reason.input("reason", "Enter why it can be shared."));
+    }
+    List<JournalEntry> journal = open.texts().journal();
+    JournalEntry entry =
+        new DisclosureGate(context)
+            .confirmation(journal.get(journal.size() - 1), open.matches(), command.reason());
+    new ServiceEntries(context.partnership(), context.tx(), context.data(), context.now())
+        .append(open.view().task().subject(), entry);
+    context
+        .tx()
+        .repository(DisclosureRepository.class)
+        .remove(context.partnership(), open.view().task());
+    return command.item();
   }
 }

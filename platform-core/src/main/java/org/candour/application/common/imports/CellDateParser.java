@@ -120,7 +120,10 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
     if (first == second || (first > 12 && second > 12)) {
       return Order.IRRELEVANT;
     }
-    return first > 12 ? Order.DAY_FIRST : second > 12 ? Order.MONTH_FIRST : Order.EITHER;
+    if (first > 12) {
+      return Order.DAY_FIRST;
+    }
+    return second > 12 ? Order.MONTH_FIRST : Order.EITHER;
   }
 
   private Optional<CellDate> uncertain(String text, String typed) {

@@ -47,12 +47,14 @@ public final class FillColour {
     if (spread < GREY_SPREAD) {
       return "grey";
     }
-    int hue =
-        maximum == red
-            ? 60 * (green - blue) / spread
-            : maximum == green
-                ? 120 + 60 * (blue - red) / spread
-                : 240 + 60 * (red - green) / spread;
+    int hue;
+    if (maximum == red) {
+      hue = 60 * (green - blue) / spread;
+    } else if (maximum == green) {
+      hue = 120 + 60 * (blue - red) / spread;
+    } else {
+      hue = 240 + 60 * (red - green) / spread;
+    }
     return Objects.requireNonNull(HUES.floorEntry(Math.floorMod(hue, 360))).getValue();
   }
 }

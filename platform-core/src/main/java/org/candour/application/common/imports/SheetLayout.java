@@ -28,25 +28,36 @@ record SheetLayout(
   /** Applies the user's choice, or else a remembered one, or else matches by heading. */
   static SheetLayout of(
       Sheet sheet, List<ImportColumn> columns, SheetChoice choice, RememberedChoices remembered) {
-    List<Row> first = sheet.rows().stream().limit(FIRST_ROWS).toList();
     SheetLayout found =
-        choice.headingRow().isPresent()
-            ? sheet.rows().stream()
-                .filter(row -> row.number() == choice.headingRow().get())
-                .findFirst()
-                .map(row -> at(row, sheet, columns, remembered))
-                .orElseGet(SheetLayout::withoutHeadings)
-            : first.stream()
-                .filter(row -> !row.hidden())
-                .map(row -> at(row, sheet, columns, remembered))
-                .filter(SheetLayout::couldBeHeadings)
-                .max(
-                    Comparator.comparing(SheetLayout::remembered)
-                        .thenComparing(layout -> layout.missing(columns).isEmpty())
-                        .thenComparing(layout -> layout.targets().size())
-                        .thenComparing(layout -> layout.targets().isEmpty() ? layout.width() : 0))
-                .orElseGet(SheetLayout::withoutHeadings);
+        choice
+            .headingRow()
+            .map(number -> atRowNumber(number, sheet, columns, remembered))
+            .orElseGet(() -> bestMatch(sheet, columns, remembered));
     return choice.columns().map(chosen -> found.with(chosen, sheet, columns)).orElse(found);
+  }
+
+  private static SheetLayout atRowNumber(
+      int number, Sheet sheet, List<ImportColumn> columns, RememberedChoices remembered) {
+    return sheet.rows().stream()
+        .filter(row -> row.number() == number)
+        .findFirst()
+        .map(row -> at(row, sheet, columns, remembered))
+        .orElseGet(SheetLayout::withoutHeadings);
+  }
+
+  private static SheetLayout bestMatch(
+      Sheet sheet, List<ImportColumn> columns, RememberedChoices remembered) {
+    return sheet.rows().stream()
+        .limit(FIRST_ROWS)
+        .filter(row -> !row.hidden())
+        .map(row -> at(row, sheet, columns, remembered))
+        .filter(SheetLayout::couldBeHeadings)
+        .max(
+            Comparator.comparing(SheetLayout::remembered)
+                .thenComparing(layout -> layout.missing(columns).isEmpty())
+                .thenComparing(layout -> layout.targets().size())
+                .thenComparing(layout -> layout.targets().isEmpty() ? layout.width() : 0))
+        .orElseGet(SheetLayout::withoutHeadings);
   }
 
   private static SheetLayout withoutHeadings() {

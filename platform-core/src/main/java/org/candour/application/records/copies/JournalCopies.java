@@ -124,14 +124,14 @@ final class JournalCopies {
         superseded
             || left instanceof Value.Erased
             || left.displayText().equals(Value.Erased.MARKER);
-    String what =
+    String label =
         entry.event() instanceof ReportEvent.ReportFiguresFrozen
             ? "Quotation in the report"
             : Sentence.capitalise(
                 Sentence.ofId(StoredNames.of(original(entry).event().getClass())));
     if (list(
         entry,
-        superseded ? what + ", earlier wording" : what,
+        superseded ? label + ", earlier wording" : label,
         whole ? Copy.Fate.ERASED : Copy.Fate.REDACTED)) {
       erased.add(answer);
       if (!whole) {
@@ -187,8 +187,8 @@ final class JournalCopies {
         .toList();
   }
 
-  private void addFile(JournalEntry file, String what) {
-    if (list(file, what, Copy.Fate.ERASED)) {
+  private void addFile(JournalEntry file, String label) {
+    if (list(file, label, Copy.Fate.ERASED)) {
       ErasureCommand.Erase command =
           new ErasureCommand.Erase(
               List.of(new ErasureCommand.Erase.Answer(file.sequence(), AttachedFile.HASH)), "");
@@ -202,7 +202,7 @@ final class JournalCopies {
   }
 
   /** Lists a copy, and returns whether it can be erased. */
-  private boolean list(JournalEntry entry, String what, Copy.Fate fate) {
+  private boolean list(JournalEntry entry, String label, Copy.Fate fate) {
     Copy.Fate outcome = isHeld(entry) ? Copy.Fate.ON_HOLD : fate;
     if (ReleaseStatus.all(journal).stream()
         .flatMap(release -> release.live().stream())
@@ -212,7 +212,7 @@ final class JournalCopies {
                     || edition.content().event().files().contains(entry.sequence()))) {
       outcome = Copy.Fate.PUBLISHED;
     }
-    listed.add(new Copy(where + ", entry " + entry.sequence() + ": " + what, outcome));
+    listed.add(new Copy(where + ", entry " + entry.sequence() + ": " + label, outcome));
     return outcome == fate;
   }
 

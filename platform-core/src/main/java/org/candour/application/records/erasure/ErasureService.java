@@ -12,6 +12,7 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.DraftRedaction;
 import org.candour.application.common.journal.PersonalValueEraser;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -98,19 +99,21 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         subject(scope),
-        context -> {
-          List<Inventory.Target> chosen = require(context.request(), scope).select(command.items());
-          if (chosen.isEmpty() || chosen.size() < command.items().size()) {
-            Reason missing =
-                Reason.integrity(
-                    "items", "Select items that are still stored. Nothing was erased.");
-            throw RollbackException.refused(missing);
-          }
-          new ItemEraser(context, scope).erase(chosen, command.reason());
-          return new CommandRunner.Written<>(
-              require(context.request(), scope).view(), replyKey(scope));
-        },
-        where -> list(user, scope));
+        context ->
+            new CommandRunner.Written<>(eraseItems(context, scope, command), replyKey(scope)),
+        key -> list(user, scope));
+  }
+
+  private static StoredData eraseItems(
+      CommandContext context, ErasureScope scope, ErasureCommand.EraseItems command) {
+    List<Inventory.Target> chosen = require(context.request(), scope).select(command.items());
+    if (chosen.isEmpty() || chosen.size() < command.items().size()) {
+      Reason missing =
+          Reason.integrity("items", "Select items that are still stored. Nothing was erased.");
+      throw RollbackException.refused(missing);
+    }
+    new ItemEraser(context, scope).erase(chosen, command.reason());
+    return require(context.request(), scope).view();
   }
 
   private static Optional<String> subject(ErasureScope scope) {
@@ -152,7 +155,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static Optional<Inventory> inventory(RequestContext request, ErasureScope scope) {
-    if (!request.caller().inBusinessUnit()) {
+    if (!request.caller().canErase()) {
       return Optional.empty();
     }
     InventoryBuilder builder = new InventoryBuilder(request);

@@ -2,6 +2,7 @@ package org.candour.application.records.erasure;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Everything that can be erased in one scope. It describes each item and never contains its text,
@@ -21,4 +22,8 @@ public record StoredData(String title, List<Item> items) {
    */
   public record Item(
       String id, Optional<Long> sequence, String label, String detail, boolean hidden) {}
+
+  public StoredData filter(Predicate<Item> wanted) {
+    return new StoredData(title, items.stream().filter(wanted).toList());
+  }
 }

@@ -82,7 +82,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.of(recordId.subject()),
         context -> new CommandRunner.Written<>(execute(context, recordId, command), "retention"),
-        where -> view(user, recordId));
+        key -> view(user, recordId));
   }
 
   private static RetentionView execute(
@@ -132,38 +132,39 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static RetentionView onMeeting(
-      CommandContext context, RetainedRecordId.Meeting of, Command command) {
+      CommandContext context, RetainedRecordId.Meeting recordId, Command command) {
     RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     List<JournalEntry> entries =
-        queries.entries(of).orElseThrow(() -> RollbackException.notFound("meeting"));
-    BodyJournal journal = new BodyJournal(context, of.body());
-    Optional<JournalEvent> hold = hold(command, Optional.of(of.meeting()), Optional.empty());
+        queries.entries(recordId).orElseThrow(() -> RollbackException.notFound("meeting"));
+    BodyJournal journal = new BodyJournal(context, recordId.body());
+    Optional<JournalEvent> hold = hold(command, Optional.of(recordId.meeting()), Optional.empty());
     if (hold.isPresent()) {
-      journal.add(of.meeting(), hold.get());
+      journal.add(recordId.meeting(), hold.get());
     } else {
       journal.erase(
-          RetentionQueries.erasure(RetentionStatus.of(of.meeting(), entries, queries.retention())));
-      for (String part : queries.drafts(of, entries)) {
+          RetentionQueries.erasure(
+              RetentionStatus.of(recordId.meeting(), entries, queries.retention())));
+      for (String part : queries.drafts(recordId, entries)) {
         context
             .tx()
             .repository(DraftMinutesRepository.class)
-            .remove(context.partnership(), of.body(), of.meeting(), part);
+            .remove(context.partnership(), recordId.body(), recordId.meeting(), part);
       }
     }
-    return queries.view(of).orElseThrow();
+    return queries.view(recordId).orElseThrow();
   }
 
   private static RetentionView onPerson(
-      CommandContext context, RetainedRecordId.Person of, Command command) {
+      CommandContext context, RetainedRecordId.Person recordId, Command command) {
     RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     RetentionStatus retentionStatus =
         queries
             .people()
-            .retentionStatus(of.person(), queries.retention())
+            .retentionStatus(recordId.person(), queries.retention())
             .filter(known -> context.caller().inBusinessUnit())
             .orElseThrow(() -> RollbackException.notFound("person"));
     PartnershipJournal journal = PartnershipJournal.of(context.request());
-    Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.of(of.person()));
+    Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.of(recordId.person()));
     if (hold.isPresent()) {
       journal.append(
           journal.journal(),
@@ -177,7 +178,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
           context.caller().framework());
       context.data().invalidateNames();
     }
-    return queries.view(of).orElseThrow();
+    return queries.view(recordId).orElseThrow();
   }
 
   private static Optional<JournalEvent> hold(

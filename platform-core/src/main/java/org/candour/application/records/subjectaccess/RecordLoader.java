@@ -37,6 +37,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditSubject;
@@ -223,7 +224,7 @@ record RecordLoader(RequestContext request) {
     for (Map.Entry<PersonId, List<JournalEntry>> person :
         PersonRecords.in(history.entries()).entries().entrySet()) {
       String id = person.getKey().value();
-      String name = history.people().names().getOrDefault(id, id);
+      String name = PersonNames.nameOf(history.people().names(), person.getKey());
       records.add(
           new HeldRecord(
               new RecordId(RecordId.Kind.PERSON, id),
@@ -251,10 +252,7 @@ record RecordLoader(RequestContext request) {
 
   /** Naming a family member in the title makes all their details part of an extract about them. */
   private static String familyMemberIn(JournalEntry entry, CaseView view) {
-    String id =
-        entry.event() instanceof FamilyEvent event
-            ? event.member()
-            : entry.event() instanceof ContactEvent contact ? contact.about().orElse("") : "";
+    String id = personIn(entry.event());
     if (id.isEmpty()) {
       return "";
     }
@@ -284,25 +282,18 @@ record RecordLoader(RequestContext request) {
                 .orElse(entry)
                 .event()
             : entry.event();
-    String id =
-        event instanceof AuditEvent.AuditFormSent form
-            ? form.subject()
-            : event instanceof AuditEvent.AuditConcernRaised concern
-                ? concern.subject()
-                : event instanceof AuditEvent.AuditSubjectRecorded subject
-                    ? subject.subject()
-                    : AuditSubject.SELF;
-    return id.equals(AuditSubject.SELF)
-        ? ""
-        : view.history().stream()
-            .flatMap(
-                other ->
-                    other.event() instanceof AuditEvent.AuditSubjectRecorded recorded
-                            && recorded.subject().equals(id)
-                        ? Stream.of(" (" + AuditSubject.of(recorded).name() + ")")
-                        : Stream.<String>empty())
-            .reduce((earlier, later) -> later)
-            .orElse("");
+    String id = auditSubjectId(event);
+    if (id.equals(AuditSubject.SELF)) {
+      return "";
+    }
+    String latestName = "";
+    for (JournalEntry other : view.history()) {
+      if (other.event() instanceof AuditEvent.AuditSubjectRecorded recorded
+          && recorded.subject().equals(id)) {
+        latestName = " (" + AuditSubject.of(recorded).name() + ")";
+      }
+    }
+    return latestName;
   }
 
   /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */
@@ -419,5 +410,24 @@ record RecordLoader(RequestContext request) {
                     List.of(),
                     List.of(new Passage.Answer("Note", note.content().utf8()))))
         .toList();
+  }
+
+  private static String personIn(JournalEvent event) {
+    if (event instanceof FamilyEvent family) {
+      return family.member();
+    }
+    return event instanceof ContactEvent contact ? contact.about().orElse("") : "";
+  }
+
+  private static String auditSubjectId(JournalEvent event) {
+    if (event instanceof AuditEvent.AuditFormSent form) {
+      return form.subject();
+    }
+    if (event instanceof AuditEvent.AuditConcernRaised concern) {
+      return concern.subject();
+    }
+    return event instanceof AuditEvent.AuditSubjectRecorded recorded
+        ? recorded.subject()
+        : AuditSubject.SELF;
   }
 }
