@@ -36,11 +36,6 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
   }
 
   @Override
-  protected Caller caller(Caller caller) {
-    return caller;
-  }
-
-  @Override
   protected ErasureScope scope() {
     return new ErasureScope.Partnership();
   }

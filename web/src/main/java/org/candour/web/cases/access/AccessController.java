@@ -13,22 +13,20 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
+import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeService;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +46,7 @@ public class AccessController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    Caller caller = caller();
-    return show(200, caller, FormData.empty(), List.of(), FlashMessage.textFor(done));
+    return flow(caller(), FlashMessage.textFor(done)).show();
   }
 
   /** Redirects a GET on a form's action URL to the page, provided that the caller may see it. */
@@ -68,47 +65,46 @@ public class AccessController extends AbstractController {
   /** Handles one submitted form, such as a response to a request or a conflict of interest. */
   @POST
   @Path(FORMS)
-  public Response submit(@PathParam("what") String what, FormData formData) {
+  public Response submit(@PathParam("what") String action, FormData data) {
     Caller caller = caller();
-    AccessForm form = new AccessForm(what, formData);
-    List<FieldError> errors = form.errors();
-    if (!errors.isEmpty()) {
-      return show(422, caller, formData, errors, "");
-    }
-    CommandOptions options = CommandOptionFields.options(formData);
-    boolean together = view(caller).together().isPresent() && form.isAnswer();
-    AccessCommand command =
-        together ? AccessCommand.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
-    return OutcomePage.of(
-        accessService.execute(caller.user(), reference, command, options),
-        done ->
-            done.open()
-                ? PageResponses.redirectTo(
-                    CaseHeader.url(caller, reference) + "/access",
-                    together ? FlashMessage.AGREED : FlashMessage.ACCESS)
-                : PageResponses.redirectTo(
-                    AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT),
-        (status, reasons) ->
-            show(status, caller, formData, reasons.stream().map(form::errors).toList(), ""));
+    AccessForm form = new AccessForm(action, data);
+    FormFlow flow = form.addChecks(flow(caller, ""));
+    return flow.ifValid(data, () -> execute(caller, form, flow));
   }
 
-  private Response show(
-      int status, Caller caller, FormData formData, List<FieldError> errors, String banner) {
+  private Response execute(Caller caller, AccessForm form, FormFlow flow) {
+    boolean jointly = view(caller).together().isPresent() && form.isAnswer();
+    AccessCommand command = jointly ? form.agreement() : form.command();
+    return flow.submit(
+        form.formData(),
+        options -> accessService.execute(caller.user(), reference, command, options),
+        result -> redirect(caller, result, jointly ? FlashMessage.AGREED : FlashMessage.ACCESS));
+  }
+
+  /** A user who has just lost their own access goes to the list of cases. */
+  private Response redirect(
+      Caller caller, AccessService.AccessResult result, FlashMessage message) {
+    return result.open()
+        ? PageResponses.redirectTo(CaseHeader.url(caller, reference) + "/access", message)
+        : PageResponses.redirectTo(
+            AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT);
+  }
+
+  private FormFlow flow(Caller caller, String banner) {
+    return FormFlow.of(form -> page(caller, banner));
+  }
+
+  private FormPage page(Caller caller, String banner) {
     AccessView view = view(caller);
-    return PageResponses.show(
-        status,
+    Optional<BusinessUnitContact> contact =
+        caller.canManageAccounts()
+            ? Optional.empty()
+            : homeService.contact(caller.user(), reference);
+    return new FormPage(
         "access/access.vm",
         CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case")
-            .withBanner(banner)
-            .failing(!errors.isEmpty()),
-        AccessPage.of(
-            view,
-            CaseHeader.url(caller, view.reference()),
-            formData,
-            errors,
-            caller.inBusinessUnit()
-                ? Optional.empty()
-                : homeService.contact(caller.user(), reference)));
+            .withBanner(banner),
+        AccessPage.of(view, CaseHeader.url(caller, view.reference()), contact));
   }
 
   private AccessView view(Caller caller) {

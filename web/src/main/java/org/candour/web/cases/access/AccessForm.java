@@ -1,17 +1,15 @@
 package org.candour.web.cases.access;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.EventTime;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 
 /**
  * A submitted change to who has access to a case. The fields of an access request include the
@@ -19,7 +17,7 @@ import org.candour.web.common.form.FormData;
  */
 record AccessForm(String action, FormData formData) {
   static final String UNTIL = "until-";
-  static final String REASON = "reason";
+  private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
   /** The action that makes a person an agency's contact. */
   static final String CONTACT = "contact";
@@ -33,39 +31,37 @@ record AccessForm(String action, FormData formData) {
     return formData.person("person");
   }
 
-  private String untilField() {
-    return UNTIL + formData.text("person");
+  private Control<LocalDate> lastDay() {
+    return Control.date(UNTIL + formData.text("person"), "The last day")
+        .required("Enter the date on which their access should end")
+        .onlyIf(data -> action.equals("give"));
   }
 
-  /** Returns the name of the field that selects a person. Each agency has its own fields. */
-  private String personField() {
+  /** Returns the id of the control that selects a person. Each agency has its own. */
+  private String personControl() {
     return isAgencyAction() ? action + "-" + formData.text("agency") : "person";
   }
 
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
-    if (person().isEmpty()) {
-      errors.add(FieldError.input(personField(), "Choose a person"));
-    }
-    if (action.equals("give")) {
-      DateInput last = DateInput.read(untilField(), formData);
-      last.errors().ifPresent(w -> errors.add(FieldError.input(untilField(), "The last day " + w)));
-      if (last.when().isEmpty() && last.errors().isEmpty()) {
-        errors.add(
-            FieldError.input(untilField(), "Enter the date on which their access should end"));
-      }
-    }
-    return errors;
+  FormFlow addChecks(FormFlow flow) {
+    return flow.controls(REASON)
+        .check(data -> checkPerson())
+        .controls(lastDay())
+        .refusals(
+            reasons ->
+                reasons.stream().map(reason -> FieldError.of(reason, controlFor(reason))).toList());
   }
 
-  /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
-    boolean day = action.equals("give") && reason.field().filter("until"::equals).isPresent();
-    return FieldError.of(
-        reason,
-        day
-            ? untilField()
-            : action.startsWith("conflict") ? "person" : isAgencyAction() ? personField() : "");
+  private List<FieldError> checkPerson() {
+    return person().isPresent()
+        ? List.of()
+        : List.of(FieldError.input(personControl(), "Choose a person"));
+  }
+
+  private String controlFor(Reason reason) {
+    if (action.equals("give") && reason.field().equals(Optional.of("until"))) {
+      return lastDay().name();
+    }
+    return action.startsWith("conflict") || isAgencyAction() ? personControl() : "";
   }
 
   private boolean isAgencyAction() {
@@ -77,12 +73,12 @@ record AccessForm(String action, FormData formData) {
     return action.equals("give") || action.equals("refuse") || action.equals("end");
   }
 
-  /** Builds the command. Call only after {@link #errors()} has returned no errors. */
+  /** Builds the command of a valid form. */
   AccessCommand command() {
     PersonId person = person().orElseThrow();
-    String reason = formData.text(REASON);
+    String reason = REASON.find(formData).orElse("");
     return switch (action) {
-      case "give" -> new AccessCommand.GiveAccess(person, lastDay());
+      case "give" -> new AccessCommand.GiveAccess(person, lastDay().get(formData));
       case "refuse" -> new AccessCommand.RefuseAccess(person, reason);
       case "end" -> new AccessCommand.EndAccess(person, reason);
       case CONTACT -> new AccessCommand.TakePart(person, formData.text("agency"), true);
@@ -93,7 +89,8 @@ record AccessForm(String action, FormData formData) {
     };
   }
 
-  private LocalDate lastDay() {
-    return DateInput.read(untilField(), formData).when().map(EventTime::day).orElseThrow();
+  /** Builds the command of one member of a body that answers requests jointly. */
+  AccessCommand agreement() {
+    return AccessCommand.AgreeOnAccess.asMemberAgreement(command());
   }
 }

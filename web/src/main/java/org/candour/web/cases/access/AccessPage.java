@@ -3,21 +3,18 @@ package org.candour.web.cases.access;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.work.home.BusinessUnitContact;
+import org.candour.domain.form.Option;
 import org.candour.engine.access.AccessDecision;
 import org.candour.web.common.ContactCard;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Parts;
 
 /**
  * View model of the page that shows who has access to a case.
  *
  * @param people the other people known to the partnership, for whom a conflict of interest can be
  *     declared
+ * @param decidingBody the body whose members decide requests jointly; empty if there is none
  * @param contact whom to ask for a colleague's account; empty for the business unit
  */
 public record AccessPage(
@@ -28,15 +25,11 @@ public record AccessPage(
     List<Reader> readers,
     List<Request> requests,
     List<Excluded> excluded,
-    List<Person> people,
-    boolean answers,
-    String together,
-    boolean declares,
+    List<Option> people,
+    boolean canDecide,
+    String decidingBody,
+    boolean canDeclareConflicts,
     boolean canManage,
-    String reason,
-    String personError,
-    String key,
-    ErrorSummary errors,
     List<ContactCard> contact) {
   /** A person with access. Access that was granted on request can be revoked. */
   public record Reader(
@@ -49,55 +42,41 @@ public record AccessPage(
       String capacity,
       String reason,
       String asked,
-      String until,
-      Parts parts,
-      String error) {}
+      String lastDayField) {}
 
   /** A person excluded from the case. */
   public record Excluded(String person, String name, String since) {}
 
-  /** An option in the person selector. */
-  public record Person(String value, String label, boolean picked) {}
-
-  static AccessPage of(
-      AccessView view,
-      String address,
-      FormData formData,
-      List<FieldError> errors,
-      Optional<BusinessUnitContact> contact) {
+  static AccessPage of(AccessView view, String address, Optional<BusinessUnitContact> contact) {
     return new AccessPage(
         view.title().contains(view.reference())
             ? view.title()
             : view.title() + ", " + view.reference(),
         address + "/access",
         address,
-        view.agencies().stream().map(a -> AgencyCard.of(a, formData, errors)).toList(),
+        view.agencies().stream().map(AgencyCard::of).toList(),
         view.readers().stream().map(AccessPage::reader).toList(),
-        view.waiting().stream().map(w -> request(w, formData, errors)).toList(),
-        view.excluded().stream()
-            .map(e -> new Excluded(e.person(), e.name(), e.since().displayText()))
-            .toList(),
-        view.people().entrySet().stream()
-            .filter(
-                candidate ->
-                    view.excluded().stream().noneMatch(e -> e.person().equals(candidate.getKey())))
-            .sorted(Map.Entry.comparingByValue())
-            .map(
-                candidate ->
-                    new Person(
-                        candidate.getKey(),
-                        candidate.getValue(),
-                        formData.is("person", candidate.getKey())))
-            .toList(),
+        view.waiting().stream().map(AccessPage::request).toList(),
+        view.excluded().stream().map(AccessPage::exclusion).toList(),
+        peopleWithoutConflict(view),
         view.answers(),
         view.together().orElse(""),
         view.declares(),
         view.managesAccess(),
-        formData.text(AccessForm.REASON),
-        FieldError.messageFor("person", errors),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors),
         ContactCard.of(contact));
+  }
+
+  private static List<Option> peopleWithoutConflict(AccessView view) {
+    List<String> excluded = view.excluded().stream().map(AccessView.Excluded::person).toList();
+    return view.people().entrySet().stream()
+        .filter(person -> !excluded.contains(person.getKey()))
+        .sorted(Map.Entry.comparingByValue())
+        .map(person -> new Option(person.getKey(), person.getValue()))
+        .toList();
+  }
+
+  private static Excluded exclusion(AccessView.Excluded excluded) {
+    return new Excluded(excluded.person(), excluded.name(), excluded.since().displayText());
   }
 
   private static Reader reader(AccessView.Reader reader) {
@@ -109,17 +88,13 @@ public record AccessPage(
         reader.onRequest().isPresent());
   }
 
-  private static Request request(
-      AccessView.Waiting waiting, FormData formData, List<FieldError> errors) {
-    String until = AccessForm.UNTIL + waiting.person();
+  private static Request request(AccessView.Waiting waiting) {
     return new Request(
         waiting.person(),
         waiting.name(),
         waiting.capacity(),
         waiting.reason().orElse("The reason was erased."),
         waiting.asked().displayText(),
-        until,
-        Parts.of(until, formData),
-        FieldError.messageFor(until, errors));
+        AccessForm.UNTIL + waiting.person());
   }
 }

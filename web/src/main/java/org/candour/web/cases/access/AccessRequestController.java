@@ -7,9 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.UUID;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.request.Caller;
 import org.candour.web.common.AbstractController;
@@ -17,13 +14,12 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /**
  * Handles a request for access to a case, identified by its reference. The response does not reveal
@@ -33,60 +29,51 @@ import org.candour.web.common.form.OutcomePage;
 @Controller
 @RequestScoped
 public class AccessRequestController extends AbstractController {
+  private static final Control<String> CASE_REFERENCE =
+      Control.text("reference").required("Enter the case reference");
+  private static final Control<String> REASON =
+      Control.narrative("reason", "The reason").required("Enter why you need access to the case");
+
   @Inject AccessService accessService;
+
+  public record View(String action, String back) {}
 
   @GET
   public Response form() {
-    return show(200, caller(), FormData.empty(), List.of());
+    return flow(caller()).show();
   }
 
   @POST
-  public Response requestAccess(FormData formData) {
+  public Response requestAccess(FormData data) {
     Caller caller = caller();
-    List<FieldError> errors =
-        new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
-    if (formData.text(AccessRequestPage.REASON).isEmpty()) {
-      errors.add(
-          FieldError.input(AccessRequestPage.REASON, "Enter why you need access to the case"));
-    }
-    if (formData.text(AccessRequestPage.REFERENCE).isEmpty()) {
-      errors.add(0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
-    }
-    if (!errors.isEmpty()) {
-      return show(422, caller, formData, errors);
-    }
-    return OutcomePage.of(
-        accessService.requestAccess(
-            caller.user(),
-            formData.text(AccessRequestPage.REFERENCE),
-            formData.text(AccessRequestPage.REASON),
-            CommandOptionFields.options(formData)),
-        asked -> PageResponses.redirectTo(caseListUrl(caller), FlashMessage.ASKED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                formData,
-                reasons.stream().map(r -> FieldError.of(r, AccessRequestPage.REASON)).toList()));
+    return flow(caller)
+        .submit(
+            data,
+            options ->
+                accessService.requestAccess(
+                    caller.user(), CASE_REFERENCE.get(data), REASON.get(data), options),
+            caseListUrl(caller),
+            FlashMessage.ASKED);
   }
 
   static String caseListUrl(Caller caller) {
     return Urls.of("p", caller.user().partnership().value(), "cases");
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
+  static FormFlow flow(Caller caller) {
+    return FormFlow.of(form -> page(caller))
+        .controls(CASE_REFERENCE, REASON)
+        .refusals(
+            reasons ->
+                reasons.stream().map(reason -> FieldError.of(reason, REASON.name())).toList());
+  }
+
+  private static FormPage page(Caller caller) {
+    return new FormPage(
         "access/ask.vm",
         Page.of(caller, MenuSection.CASES, "Request access to a case")
-            .withBreadcrumbs(Link.to("Cases", caseListUrl(caller)))
-            .failing(!errors.isEmpty()),
-        new AccessRequestPage(
-            Urls.of("p", caller.user().partnership().value(), "ask-access"),
-            caseListUrl(caller),
-            formData.text(AccessRequestPage.REFERENCE),
-            formData.text(AccessRequestPage.REASON),
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+            .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
+        new View(
+            Urls.of("p", caller.user().partnership().value(), "ask-access"), caseListUrl(caller)));
   }
 }

@@ -5,10 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.cases.access.AccessView.Representative;
+import org.candour.domain.form.Option;
 import org.candour.domain.rule.Sentence;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Pick;
 
 /**
  * The people who represent one agency in a case.
@@ -17,7 +15,12 @@ import org.candour.web.common.form.Question.Pick;
  * @param choices the selectors for the contact (business unit only) and for other representatives
  */
 public record AgencyCard(
-    String agency, String name, List<Person> people, String deputies, List<Choice> choices) {
+    String agency,
+    String name,
+    List<Person> people,
+    boolean hasContact,
+    String deputies,
+    List<Choice> choices) {
 
   /** A named representative. */
   public record Person(
@@ -26,46 +29,35 @@ public record AgencyCard(
       String capacity,
       boolean contact,
       boolean left,
-      boolean ends,
-      String reach) {}
+      boolean removable,
+      String contactDetails) {}
 
-  /** A selector of the agency's people. */
-  public record Choice(
-      String what, String id, String label, String button, List<Pick> people, String error) {}
+  /**
+   * A selector of the agency's people.
+   *
+   * @param proposed the id of the person who is selected at first; may be empty
+   */
+  public record Choice(String action, List<Option> people, String proposed) {}
 
-  static AgencyCard of(
-      AgencyRepresentatives agencyRepresentatives, FormData formData, List<FieldError> errors) {
+  static AgencyCard of(AgencyRepresentatives agency) {
     return new AgencyCard(
-        agencyRepresentatives.agency(),
-        agencyRepresentatives.name(),
-        agencyRepresentatives.named().stream()
-            .map(
-                representative ->
-                    new Person(
-                        representative.person(),
-                        representative.name(),
-                        representative.capacity(),
-                        representative.contact(),
-                        representative.left(),
-                        agencyRepresentatives.sets() || !representative.contact(),
-                        contactDetails(representative)))
-            .toList(),
-        agencyRepresentatives.hasContact() ? "" : deputies(agencyRepresentatives),
-        Stream.of(
-                choice(
-                    AccessForm.CONTACT,
-                    agencyRepresentatives,
-                    agencyRepresentatives.sets() ? candidates(agencyRepresentatives) : List.of(),
-                    formData,
-                    errors),
-                choice(
-                    AccessForm.ANSWERS,
-                    agencyRepresentatives,
-                    agencyRepresentatives.others(),
-                    formData,
-                    errors))
-            .filter(choice -> !choice.people().isEmpty())
-            .toList());
+        agency.agency(),
+        agency.name(),
+        agency.named().stream().map(representative -> person(representative, agency)).toList(),
+        agency.hasContact(),
+        agency.hasContact() ? "" : deputies(agency),
+        choices(agency));
+  }
+
+  private static Person person(Representative representative, AgencyRepresentatives agency) {
+    return new Person(
+        representative.person(),
+        representative.name(),
+        representative.capacity(),
+        representative.contact(),
+        representative.left(),
+        agency.canRemove(representative),
+        contactDetails(representative));
   }
 
   /** Returns the person's telephone number and who covers for them today. */
@@ -77,51 +69,35 @@ public record AgencyCard(
   }
 
   /** Returns the candidates for contact, including existing representatives. */
-  private static List<Representative> candidates(AgencyRepresentatives agencyRepresentatives) {
+  private static List<Representative> candidates(AgencyRepresentatives agency) {
     return Stream.concat(
-            agencyRepresentatives.named().stream()
+            agency.named().stream()
                 .filter(representative -> !representative.contact() && !representative.left()),
-            agencyRepresentatives.others().stream())
+            agency.others().stream())
         .toList();
   }
 
-  private static String deputies(AgencyRepresentatives agencyRepresentatives) {
-    return agencyRepresentatives.deputies().isEmpty()
-        ? "This agency has no contact for the case."
-        : "The case can be opened by "
-            + Sentence.and(
-                agencyRepresentatives.deputies().stream().map(Representative::name).toList())
-            + (agencyRepresentatives.sets() ? ", until you set one contact for it." : ".");
+  private static String deputies(AgencyRepresentatives agency) {
+    if (agency.deputies().isEmpty()) {
+      return "This agency has no contact for the case.";
+    }
+    return "The case can be opened by "
+        + Sentence.and(agency.deputies().stream().map(Representative::name).toList())
+        + (agency.sets() ? ", until you set one contact for it." : ".");
   }
 
-  private static String contactLabel(AgencyRepresentatives agencyRepresentatives) {
-    return "Who should be the contact" + (agencyRepresentatives.hasContact() ? " instead?" : "?");
+  private static List<Choice> choices(AgencyRepresentatives agency) {
+    List<Representative> contacts = agency.sets() ? candidates(agency) : List.of();
+    return Stream.of(
+            new Choice(AccessForm.CONTACT, options(contacts), agency.proposed().orElse("")),
+            new Choice(AccessForm.ANSWERS, options(agency.others()), ""))
+        .filter(choice -> !choice.people().isEmpty())
+        .toList();
   }
 
-  private static Choice choice(
-      String what,
-      AgencyRepresentatives agencyRepresentatives,
-      List<Representative> people,
-      FormData formData,
-      List<FieldError> errors) {
-    String id = what + "-" + agencyRepresentatives.agency();
-    boolean contact = what.equals(AccessForm.CONTACT);
-    String proposed = contact ? agencyRepresentatives.proposed().orElse("") : "";
-    String chosen =
-        formData.is("agency", agencyRepresentatives.agency()) ? formData.text("person") : proposed;
-    return new Choice(
-        what,
-        id,
-        contact ? contactLabel(agencyRepresentatives) : "Who else needs access?",
-        contact ? "Set the contact" : "Add colleague",
-        people.stream()
-            .map(
-                representative ->
-                    new Pick(
-                        representative.person(),
-                        representative.name() + ", " + representative.capacity(),
-                        representative.person().equals(chosen)))
-            .toList(),
-        FieldError.messageFor(id, errors));
+  private static List<Option> options(List<Representative> people) {
+    return people.stream()
+        .map(person -> new Option(person.person(), person.name() + ", " + person.capacity()))
+        .toList();
   }
 }

@@ -7,8 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.AccessCommand;
@@ -16,64 +14,51 @@ import org.candour.application.common.request.Caller;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Lets users declare their own conflict of interest, which removes their access to the case. */
 @Path("p/{partnership}/cases/{reference}/conflict")
 @Controller
 @RequestScoped
 public class ConflictController extends AbstractController {
-  private static final String REASON = "reason";
+  private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
   @Inject AccessService accessService;
 
+  public record View(String caseTitle, String action, String back) {}
+
   @GET
   public Response form() {
-    return show(200, openCase(), FormData.empty(), List.of());
+    return flow(openCase()).show();
   }
 
   @POST
-  public Response declare(FormData formData) {
+  public Response declare(FormData data) {
     CaseView view = openCase();
     Caller caller = view.caller();
-    List<FieldError> errors = CommandOptionFields.checkLength(REASON, formData);
-    if (!errors.isEmpty()) {
-      return show(422, view, formData, errors);
-    }
     AccessCommand command =
-        new AccessCommand.DeclareConflict(caller.user().person(), formData.text(REASON));
-    return OutcomePage.of(
-        accessService.execute(
-            caller.user(), reference, command, CommandOptionFields.options(formData)),
-        done ->
-            PageResponses.redirectTo(
-                AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT),
-        (status, reasons) ->
-            show(
-                status,
-                openCase(),
-                formData,
-                reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+        new AccessCommand.DeclareConflict(caller.user().person(), REASON.find(data).orElse(""));
+    return flow(view)
+        .reloading(() -> flow(openCase()))
+        .submit(
+            data,
+            options -> accessService.execute(caller.user(), reference, command, options),
+            AccessRequestController.caseListUrl(caller),
+            FlashMessage.CONFLICT);
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
-    Caller caller = view.caller();
-    String address = CaseHeader.url(caller, view.reference());
-    return PageResponses.show(
-        status,
+  static FormFlow flow(CaseView view) {
+    return FormFlow.of(form -> page(view)).controls(REASON);
+  }
+
+  private static FormPage page(CaseView view) {
+    String back = CaseHeader.url(view.caller(), view.reference());
+    return new FormPage(
         "access/conflict.vm",
-        CaseHeader.subpage(view, "Declare a conflict of interest").failing(!errors.isEmpty()),
-        new ConflictPage(
-            CaseHeader.name(view),
-            address + "/conflict",
-            address,
-            formData.text(REASON),
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+        CaseHeader.subpage(view, "Declare a conflict of interest"),
+        new View(CaseHeader.name(view), back + "/conflict", back));
   }
 }

@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -17,16 +16,17 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.DeclarationService;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the declarations that a user must make before any part of a case is shown. */
@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class DeclarationController extends AbstractController {
   private static final String FIELD = "declarations";
+  private static final String INCOMPLETE =
+      "Confirm every statement, or declare a conflict of interest";
 
   @Inject AccessService accessService;
   @Inject DeclarationService declarationService;
@@ -51,49 +53,46 @@ public class DeclarationController extends AbstractController {
 
   @GET
   public Response form(@QueryParam("done") @Nullable String done) {
-    return show(200, openCase(), Set.of(), List.of(), FlashMessage.textFor(done));
+    CaseView view = openCase();
+    return required(view).isEmpty()
+        ? PageResponses.redirectTo(returnUrl(view))
+        : flow(view, FlashMessage.textFor(done)).show();
   }
 
   @POST
-  public Response declare(FormData formData) {
+  public Response declare(FormData data) {
     CaseView view = openCase();
-    Caller caller = view.caller();
-    Set<String> declared = Set.copyOf(formData.all(FIELD));
-    Optional<PersonId> other = otherPerson(view);
-    if (declared.isEmpty()
-        || !DeclarationPage.required(view, other).stream()
-            .allMatch(it -> declared.contains(it.id()))) {
-      return show(
-          422,
-          view,
-          declared,
-          List.of(
-              FieldError.input(
-                  FIELD, "Confirm every statement, or declare a conflict of interest")),
-          "");
-    }
-    AccessCommand command =
-        new AccessCommand.Declare(other.orElse(caller.user().person()), declared);
-    return OutcomePage.of(
-        accessService.execute(
-            caller.user(), reference, command, CommandOptionFields.options(formData)),
-        done -> PageResponses.redirectTo(returnUrl(view), FlashMessage.DECLARED),
-        (status, reasons) ->
-            show(
-                status,
-                openCase(),
-                declared,
-                reasons.stream().map(r -> FieldError.of(r, FIELD)).toList(),
-                ""));
+    PersonId declarer = otherPerson(view).orElse(view.caller().user().person());
+    Response response =
+        flow(view, "")
+            .reloading(() -> flow(openCase(), ""))
+            .submit(
+                data,
+                options ->
+                    accessService.execute(
+                        user(),
+                        reference,
+                        new AccessCommand.Declare(declarer, Set.copyOf(data.all(FIELD))),
+                        options),
+                returnUrl(view),
+                FlashMessage.DECLARED);
+    // With nothing left to declare, there is no form to show again.
+    return response.hasEntity() && required(view).isEmpty()
+        ? PageResponses.redirectTo(returnUrl(view))
+        : response;
+  }
+
+  private List<String> required(CaseView view) {
+    return DeclarationPage.required(view, otherPerson(view)).stream()
+        .map(CaseAccessRules.Declaration::id)
+        .toList();
   }
 
   private Optional<PersonId> otherPerson(CaseView view) {
     if (person.isEmpty()) {
       return Optional.empty();
     }
-    if (!view.caller().inBusinessUnit() || !view.names().containsKey(person)) {
-      throw new NotFoundException();
-    }
+    require(view.caller().canActForOthers() && view.names().containsKey(person));
     return Optional.of(new PersonId(person));
   }
 
@@ -102,24 +101,21 @@ public class DeclarationController extends AbstractController {
         .orElse(CaseHeader.url(view.caller(), view.reference()));
   }
 
-  private Response show(
-      int status, CaseView view, Set<String> ticked, List<FieldError> errors, String banner) {
-    Optional<PersonId> other = otherPerson(view);
-    if (DeclarationPage.required(view, other).isEmpty()) {
-      return PageResponses.redirectTo(returnUrl(view));
-    }
-    return PageResponses.show(
-        status,
+  private FormFlow flow(CaseView view, String banner) {
+    Control<List<String>> statements =
+        Control.checkboxes(FIELD)
+            .required(INCOMPLETE)
+            .check(ticked -> ticked.containsAll(required(view)), INCOMPLETE);
+    return FormFlow.of(form -> page(view, banner))
+        .controls(statements)
+        .refusals(reasons -> reasons.stream().map(reason -> FieldError.of(reason, FIELD)).toList());
+  }
+
+  private FormPage page(CaseView view, String banner) {
+    List<String> names = declarationService.names(user(), reference).orElse(List.of());
+    return new FormPage(
         "access/declare.vm",
-        CaseHeader.subpage(view, "Declare any interests")
-            .withBanner(banner)
-            .failing(!errors.isEmpty()),
-        DeclarationPage.of(
-            view,
-            declarationService.names(view.caller().user(), reference).orElse(List.of()),
-            other,
-            returnUrl(view),
-            ticked,
-            errors));
+        CaseHeader.subpage(view, "Declare any interests").withBanner(banner),
+        DeclarationPage.of(view, names, otherPerson(view), returnUrl(view)));
   }
 }

@@ -2,8 +2,6 @@ package org.candour.web.cases.access;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -12,8 +10,6 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the declarations required before a case is shown.
@@ -30,12 +26,9 @@ public record DeclarationPage(
     List<String> reviews,
     String action,
     String conflict,
-    List<Item> declarations,
-    String error,
-    String key,
-    ErrorSummary errors) {
+    List<Item> declarations) {
   /** One declaration. */
-  public record Item(String id, String message, ReasonView rule, boolean ticked) {}
+  public record Item(String id, String message, ReasonView rule) {}
 
   /** Returns the user's outstanding declarations, or all of them if they are another person's. */
   static List<CaseAccessRules.Declaration> required(CaseView view, Optional<PersonId> other) {
@@ -45,12 +38,7 @@ public record DeclarationPage(
   }
 
   static DeclarationPage of(
-      CaseView view,
-      List<String> names,
-      Optional<PersonId> other,
-      String returnTo,
-      Set<String> ticked,
-      List<FieldError> errors) {
+      CaseView view, List<String> names, Optional<PersonId> other, String returnTo) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(
@@ -66,11 +54,8 @@ public record DeclarationPage(
                     : DeclarationLinks.url(caller, view.reference(), returnTo)),
         address + (other.isPresent() ? "/access" : "/conflict"),
         required(view, other).stream()
-            .map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule()), ticked.contains(d.id())))
-            .toList(),
-        FieldError.messageFor("declarations", errors),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+            .map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule())))
+            .toList());
   }
 
   private static String review(ReviewStatus review, CaseView view) {

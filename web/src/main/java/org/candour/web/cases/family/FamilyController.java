@@ -11,13 +11,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.contacts.ContactService;
 import org.candour.engine.family.FamilyMember;
@@ -25,10 +24,9 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.reviews.contacts.ContactsPage;
 import org.jspecify.annotations.Nullable;
 
@@ -89,11 +87,9 @@ public class FamilyController extends AbstractController {
   @GET
   @Path("add")
   public Response addForm(@QueryParam("done") @Nullable String done) {
-    return showForm(
-        200,
-        new FamilyMemberForm(openToChange(), Optional.empty(), FormData.empty()),
-        List.of(),
-        done);
+    return new FamilyMemberForm(openToChange(), Optional.empty(), FormData.empty())
+        .flow(FlashMessage.textFor(done))
+        .show();
   }
 
   @POST
@@ -108,11 +104,9 @@ public class FamilyController extends AbstractController {
   @Path("members/{member}")
   public Response changeForm(@PathParam("member") String member) {
     CaseView view = openToChange();
-    return showForm(
-        200,
-        new FamilyMemberForm(view, Optional.of(find(view, member)), FormData.empty()),
-        List.of(),
-        null);
+    return new FamilyMemberForm(view, Optional.of(find(view, member)), FormData.empty())
+        .flow("")
+        .show();
   }
 
   @POST
@@ -126,76 +120,58 @@ public class FamilyController extends AbstractController {
   }
 
   private Response save(FamilyMemberForm form, String next, FlashMessage message) {
-    List<FieldError> errors = form.errors();
-    if (!errors.isEmpty()) {
-      return showForm(form.conflicts().isEmpty() ? 422 : 409, form, errors, null);
+    FormFlow flow = form.flow("");
+    FormData data = form.submitted();
+    if (!form.conflicts().isEmpty()) {
+      return flow.conflict(data, form.errors());
     }
     String url = FamilyPage.url(form.view()) + next;
-    return form.command()
-        .map(
-            command ->
-                OutcomePage.of(
-                    execute(form.view(), command, form.submitted()),
-                    saved -> PageResponses.redirectTo(url, message),
-                    (status, reasons) ->
-                        showForm(status, form, reasons.stream().map(form::error).toList(), null)))
-        .orElseGet(() -> PageResponses.redirectTo(url));
-  }
-
-  private Response showForm(
-      int status, FamilyMemberForm form, List<FieldError> errors, @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "family/member.vm",
-        CaseHeader.subpage(form.view(), form.title())
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        form.page(errors));
+    Optional<CaseCommand> command = form.command();
+    if (command.isEmpty()) {
+      return flow.ifValid(data, () -> PageResponses.redirectTo(url));
+    }
+    return flow.submit(
+        data,
+        options -> caseService.execute(user(), reference, command.get(), options),
+        url,
+        message);
   }
 
   @GET
   @Path("members/{member}/remove")
   public Response removeForm(@PathParam("member") String member) {
-    return showRemoval(200, openToChange(), member, List.of());
+    return removal(openToChange(), member).show();
   }
 
   @POST
   @Path("members/{member}/remove")
-  public Response remove(@PathParam("member") String member, FormData sent) {
+  public Response remove(@PathParam("member") String member, FormData data) {
     CaseView view = openToChange();
-    return OutcomePage.of(
-        execute(view, new FamilyCommand.RemoveRelative(member), sent),
-        removed -> PageResponses.redirectTo(FamilyPage.url(view), FlashMessage.RELATIVE_REMOVED),
-        (status, reasons) ->
-            showRemoval(
-                status,
-                view,
-                member,
-                reasons.stream().map(reason -> FieldError.of(reason, "")).toList()));
+    return removal(view, member)
+        .submit(
+            data,
+            options ->
+                caseService.execute(
+                    user(), reference, new FamilyCommand.RemoveRelative(member), options),
+            FamilyPage.url(view),
+            FlashMessage.RELATIVE_REMOVED);
   }
 
-  private Response showRemoval(int status, CaseView view, String member, List<FieldError> errors) {
-    FamilyMember relative = find(view, member);
-    if (relative.isSubject()) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
+  private static FormFlow removal(CaseView view, String member) {
+    return FormFlow.of(form -> removalPage(view, find(view, member)));
+  }
+
+  private static FormPage removalPage(CaseView view, FamilyMember relative) {
+    require(!relative.isSubject());
+    return new FormPage(
         "family/remove.vm",
-        CaseHeader.subpage(view, "Remove a family member").failing(!errors.isEmpty()),
-        RemoveRelativePage.of(view, relative, errors));
-  }
-
-  private Outcome<CaseView> execute(CaseView view, CaseCommand command, FormData form) {
-    return caseService.execute(
-        view.caller().user(), reference, command, CommandOptionFields.options(form));
+        CaseHeader.subpage(view, "Remove a family member"),
+        RemoveRelativePage.of(view, relative));
   }
 
   private CaseView openToChange() {
     CaseView view = openCase();
-    if (!FamilyPage.canChange(view)) {
-      throw new NotFoundException();
-    }
+    require(FamilyPermissions.canChange(view));
     return view;
   }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
@@ -17,11 +16,14 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.FormPage;
 
 /**
  * The form that adds a relative or changes a member. A change saves only what the user edited.
@@ -104,7 +106,14 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         || (detail.endsWith(FamilyFields.RELATED_TO) && value.displayText().equals(Family.SUBJECT));
   }
 
-  FieldError error(Reason reason) {
+  FormFlow flow(String banner) {
+    Page layout = CaseHeader.subpage(view, title()).withBanner(banner);
+    return FormFlow.of(form -> new FormPage("family/member.vm", layout, page(form.errors())))
+        .check(data -> errors())
+        .refusals(reasons -> reasons.stream().map(this::toError).toList());
+  }
+
+  private FieldError toError(Reason reason) {
     return FieldError.of(
         reason,
         reason
@@ -114,7 +123,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
             .orElse(""));
   }
 
-  String title() {
+  private String title() {
     return member.isEmpty() ? "Add a family or household member" : "Change details";
   }
 
@@ -135,8 +144,6 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         isSubject(),
         moreOpen,
         FamilyQuestions.of(PREFIX, fields(), merge().forRedisplay(), errors),
-        merge().shown(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        merge().shown());
   }
 }

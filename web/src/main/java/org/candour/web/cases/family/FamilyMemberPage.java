@@ -1,7 +1,6 @@
 package org.candour.web.cases.family;
 
 import java.util.Map;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.Question;
 
 /**
@@ -19,6 +18,4 @@ public record FamilyMemberPage(
     boolean subject,
     boolean moreOpen,
     Map<String, Question> questions,
-    String fingerprints,
-    String key,
-    ErrorSummary errors) {}
+    String fingerprints) {}

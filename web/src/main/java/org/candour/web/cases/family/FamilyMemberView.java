@@ -42,10 +42,7 @@ public record FamilyMemberView(
             .born()
             .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
             .orElse("");
-    String circumstances =
-        member.hasDied()
-            ? ("died " + member.diedOn().map(Value::displayText).orElse("")).strip()
-            : member.isUnborn() ? born : member.livesElsewhere() ? "lives elsewhere" : "";
+    String circumstances = circumstances(member, born);
     return new FamilyMemberView(
         member.displayName(),
         member
@@ -89,5 +86,15 @@ public record FamilyMemberView(
     return lines.entrySet().stream()
         .flatMap(line -> line.getValue().map(text -> new AnswerLine(line.getKey(), text)).stream())
         .toList();
+  }
+
+  private static String circumstances(FamilyMember member, String born) {
+    if (member.hasDied()) {
+      return ("died " + member.diedOn().map(Value::displayText).orElse("")).strip();
+    }
+    if (member.isUnborn()) {
+      return born;
+    }
+    return member.livesElsewhere() ? "lives elsewhere" : "";
   }
 }

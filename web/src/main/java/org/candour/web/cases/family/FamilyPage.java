@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.CaseChronology;
+import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.family.Genogram;
 import org.candour.engine.family.Family;
 import org.candour.web.cases.CaseHeader;
@@ -34,10 +35,6 @@ public record FamilyPage(
     List<ChronologySection> chronology,
     String noChronology,
     String contactSummary) {
-
-  static FamilyPage of(CaseView view, ChronologyFilter filter) {
-    return of(view, filter, "");
-  }
 
   static FamilyPage of(CaseView view, ChronologyFilter filter, String contactSummary) {
     Family family = view.family();
@@ -83,13 +80,7 @@ public record FamilyPage(
     return CaseHeader.url(view.caller(), view.reference()) + "/family";
   }
 
-  static boolean canChange(CaseView view) {
-    return view.caller().inBusinessUnit()
-        && view.erased().isEmpty()
-        && view.assessment().mistake().isEmpty();
-  }
-
   static String addUrl(CaseView view) {
-    return canChange(view) ? url(view) + "/add" : "";
+    return FamilyPermissions.canChange(view) ? url(view) + "/add" : "";
   }
 }

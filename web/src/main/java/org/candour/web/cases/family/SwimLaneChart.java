@@ -1,6 +1,7 @@
 package org.candour.web.cases.family;
 
 import java.time.LocalDate;
+import java.time.Month;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -162,10 +163,9 @@ public record SwimLaneChart(
         !month.isAfter(scale.end());
         month = month.plusMonths(1)) {
       if ((12 * month.getYear() + month.getMonthValue() - 1) % step == 0) {
-        String pattern =
-            step >= 12
-                ? "yyyy"
-                : ticks.isEmpty() || month.getMonthValue() == 1 ? "MMM yyyy" : "MMM";
+        String monthPattern =
+            ticks.isEmpty() || month.getMonth() == Month.JANUARY ? "MMM yyyy" : "MMM";
+        String pattern = step >= 12 ? "yyyy" : monthPattern;
         ticks.add(
             new Tick(
                 percent(scale.x(month)),

@@ -4,12 +4,16 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FilesView;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Base controller for the page that lists the files of a case or a meeting. */
@@ -23,9 +27,8 @@ public abstract class AbstractFilesController extends AbstractController {
       return PageResponses.redirectTo(FilesPageLayout.of(view).parentUrl() + "/declare");
     }
     FilesPageLayout layout = FilesPageLayout.of(view, target);
-    return PageResponses.show(
-        layout.template(),
-        layout.page().withBanner(FlashMessage.textFor(done)),
-        FilesPage.of(view, layout, to).replacing(replaces));
+    Page page = layout.page().withBanner(FlashMessage.textFor(done));
+    FilesPage files = FilesPage.of(view, layout, to, replaces, List.of());
+    return FormFlow.of(form -> new FormPage(layout.template(), page, files)).show();
   }
 }

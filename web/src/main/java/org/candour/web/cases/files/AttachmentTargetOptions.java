@@ -17,6 +17,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.web.common.form.Question;
 
 /**
  * Lists and encodes what a case's file can be attached to. The form value is empty for the whole
@@ -48,7 +49,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
   }
 
   /** A document is offered only when its upload has to be repeated. */
-  private Optional<FilesPage.Target> pickedDocument(CaseView caseView) {
+  private Optional<Question.Pick> pickedDocument(CaseView caseView) {
     String[] parts = picked.split("/", -1);
     return part(parts, 3)
         .flatMap(
@@ -68,57 +69,51 @@ record AttachmentTargetOptions(FilesView view, String picked) {
   }
 
   /** Returns the targets available to the user; none for a meeting. */
-  List<FilesPage.Target> all() {
-    List<FilesPage.Target> places = new ArrayList<>();
+  List<Question.Pick> all() {
+    List<Question.Pick> targets = new ArrayList<>();
     view.inCase()
         .ifPresent(
             caseView -> {
-              pickedDocument(caseView).ifPresent(places::add);
+              pickedDocument(caseView).ifPresent(targets::add);
               if (view.canAttach()) {
-                places.add(option("", "The whole case"));
+                targets.add(option("", "The whole case"));
               }
-              caseView.assessment().all().forEach(review -> places.addAll(of(review, caseView)));
+              caseView.assessment().all().forEach(review -> targets.addAll(of(review, caseView)));
             });
-    return places;
+    return targets;
   }
 
-  private List<FilesPage.Target> of(ReviewStatus review, CaseView caseView) {
-    List<FilesPage.Target> places = new ArrayList<>();
+  private List<Question.Pick> of(ReviewStatus review, CaseView caseView) {
+    List<Question.Pick> targets = new ArrayList<>();
     if (!review.type().isOfCase() && view.canAttach()) {
-      places.add(
+      targets.add(
           option(review.review() + "/" + Paper.REFERRAL, "The referral: " + review.type().name()));
     }
     caseView.assessment().plan().actions().stream()
         .filter(action -> action.review().equals(review.review()))
-        .filter(
-            action ->
-                caseView.caller().inBusinessUnit()
-                    || caseView.caller().agencies().contains(action.agency()))
+        .filter(action -> caseView.caller().canActFor(action.agency()))
         .forEach(
             action ->
-                places.add(
+                targets.add(
                     option(review.review() + "/" + action.action(), describe(action.action()))));
     review.steps().stream()
         .filter(step -> BEGUN.contains(step.state()))
-        .forEach(step -> places.addAll(of(step, review, caseView)));
-    return places;
+        .forEach(step -> targets.addAll(of(step, review, caseView)));
+    return targets;
   }
 
-  private List<FilesPage.Target> of(StepStatus step, ReviewStatus review, CaseView caseView) {
+  private List<Question.Pick> of(StepStatus step, ReviewStatus review, CaseView caseView) {
     String value = review.review() + "/" + step.step().id();
     Collection<String> agencies = step.agencies();
     if (!agencies.isEmpty()) {
       return agencies.stream()
-          .filter(
-              agency ->
-                  caseView.caller().inBusinessUnit()
-                      || caseView.caller().agencies().contains(agency))
+          .filter(agency -> caseView.caller().canActFor(agency))
           .map(
               agency -> option(value + "/" + agency, describe(step, Optional.of(agency), caseView)))
           .toList();
     }
     boolean available =
-        caseView.caller().inBusinessUnit()
+        caseView.caller().canActForOthers()
             || picked.equals(value)
             || caseView.theirs().stream()
                 .anyMatch(
@@ -135,9 +130,9 @@ record AttachmentTargetOptions(FilesView view, String picked) {
         + agency.map(id -> ": " + FrameworkNames.agency(caseView.framework(), id)).orElse("");
   }
 
-  private FilesPage.Target option(String value, String label) {
+  private Question.Pick option(String value, String label) {
     boolean withinPicked = !picked.isEmpty() && value.startsWith(picked + "/");
-    return new FilesPage.Target(value, label, withinPicked || value.equals(picked));
+    return new Question.Pick(value, label, withinPicked || value.equals(picked));
   }
 
   /** Describes a file's target; empty for the case or the meeting as a whole. */

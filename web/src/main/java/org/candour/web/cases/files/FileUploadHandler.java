@@ -26,16 +26,20 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.MultipartReader;
 import org.candour.web.common.CsrfCookie;
 import org.candour.web.common.CsrfField;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.people.sandbox.note.SandboxBanner;
@@ -47,7 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 @RequestScoped
 public class FileUploadHandler {
-  private static final int UNPROCESSABLE = 422;
   private static final int MAX_FIELD_LENGTH = 400;
   private static final int MAX_FIELDS = 50;
 
@@ -76,13 +79,13 @@ public class FileUploadHandler {
   /**
    * Attaches the uploaded files and builds the response.
    *
-   * @param where maps the form's {@code to} field to the attachment target
+   * @param targetOf maps the form's {@code to} field to the attachment target
    */
   public Response handle(
       TenantUser user,
       @Nullable MediaType type,
       InputStream body,
-      Function<String, AttachmentTarget> where)
+      Function<String, AttachmentTarget> targetOf)
       throws IOException {
     if (type == null || !type.isCompatible(MediaType.MULTIPART_FORM_DATA_TYPE)) {
       throw new NotSupportedException();
@@ -96,16 +99,16 @@ public class FileUploadHandler {
     if (request.getContentLengthLong() > MultipartReader.MOST) {
       result.errors().add(TOO_LARGE);
       readFieldsOnly(parts, result);
-      return respond(user, where.apply(result.field("to")), result);
+      return respond(user, targetOf.apply(result.field("to")), result);
     }
     try {
-      if (!attachAllIfTokenValid(user, parts, where, result)) {
+      if (!attachAllIfTokenValid(user, parts, targetOf, result)) {
         return Response.status(Response.Status.FORBIDDEN).build();
       }
     } catch (MultipartReader.FormTooLargeException e) { // The request had no Content-Length.
       result.errors().add(TOO_LARGE);
     }
-    return respond(user, where.apply(result.field("to")), result);
+    return respond(user, targetOf.apply(result.field("to")), result);
   }
 
   /**
@@ -143,7 +146,7 @@ public class FileUploadHandler {
   private boolean attachAllIfTokenValid(
       TenantUser user,
       MultipartReader parts,
-      Function<String, AttachmentTarget> where,
+      Function<String, AttachmentTarget> targetOf,
       UploadResult result)
       throws IOException {
     Optional<MultipartReader.Part> file = nextFile(parts, result);
@@ -154,7 +157,7 @@ public class FileUploadHandler {
       if (!file.get()
           .fileName()
           .equals(Optional.of(""))) { // An empty file input has an empty file name.
-        attachFile(user, where.apply(result.field("to")), file.get(), result);
+        attachFile(user, targetOf.apply(result.field("to")), file.get(), result);
       }
       file = nextFile(parts, result);
     }
@@ -194,21 +197,16 @@ public class FileUploadHandler {
    */
   private static String redirectUrl(
       FilesView view, FilesPageLayout layout, AttachmentTarget target) {
-    return Optional.of(target)
-        .filter(AttachmentTarget.InCase.class::isInstance)
-        .map(AttachmentTarget.InCase.class::cast)
-        .filter(inCase -> inCase.agency().filter(view.caller().agencies()::contains).isPresent())
-        .filter(inCase -> !view.caller().inBusinessUnit())
-        .flatMap(
-            inCase ->
-                inCase
-                    .of()
-                    .map(
-                        key ->
-                            layout.parentUrl()
-                                + Urls.of("reviews", key.review(), "steps", key.step())
-                                + Urls.of("return", inCase.agency().orElse(""))))
-        .orElse(layout.address());
+    if (!(target instanceof AttachmentTarget.InCase inCase) || view.caller().canActForOthers()) {
+      return layout.address();
+    }
+    Optional<String> ownAgency = inCase.agency().filter(view.caller().agencies()::contains);
+    if (ownAgency.isEmpty() || inCase.of().isEmpty()) {
+      return layout.address();
+    }
+    ReviewStepKey step = inCase.of().get();
+    return layout.parentUrl()
+        + Urls.of("reviews", step.review(), "steps", step.step(), "return", ownAgency.get());
   }
 
   private Response respond(TenantUser user, AttachmentTarget target, UploadResult result) {
@@ -225,28 +223,23 @@ public class FileUploadHandler {
       return PageResponses.redirectTo(redirectUrl(view, layout, target), FlashMessage.ATTACHED);
     }
     FilesPage page =
-        FilesPage.of(view, layout, result.field("to"))
-            .replacing(result.field("replaces"))
-            .withUploadResult(result.accepted(), result.errors());
-    String html =
-        templates.render(
-            layout.template(),
-            Map.of(
-                "page",
-                layout.page().failing(true),
-                "view",
-                page,
-                "csrf",
-                new CsrfField(TOKEN, result.field(TOKEN)),
-                "session",
-                SessionExpiryView.of(request, limits, clock.sessionInstant()),
-                "sandbox",
-                SandboxBanner.of(request)));
+        FilesPage.of(view, layout, result.field("to"), result.field("replaces"), result.accepted());
+    FormFlow flow = FormFlow.of(form -> new FormPage(layout.template(), layout.page(), page));
+    return render(flow.reject(FormData.empty(), result.errors()), result);
+  }
+
+  /** Renders the page here, because a streamed upload does not pass through MVC. */
+  private Response render(Response rejection, UploadResult result) {
+    PageModel page = (PageModel) rejection.getEntity();
+    Map<String, Object> variables = new HashMap<>(page.variables());
+    variables.put("csrf", new CsrfField(TOKEN, result.field(TOKEN)));
+    variables.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
+    variables.put("sandbox", SandboxBanner.of(request));
     // Close the connection, because unread body bytes would be parsed as the next request.
-    return Response.status(UNPROCESSABLE)
+    return Response.status(rejection.getStatus())
         .header("Connection", result.errors().contains(TOO_LARGE) ? "close" : null)
         .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
-        .entity(html)
+        .entity(templates.render(page.template(), variables))
         .build();
   }
 }

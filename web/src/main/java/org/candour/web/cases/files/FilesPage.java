@@ -1,15 +1,13 @@
 package org.candour.web.cases.files;
 
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.cases.files.FileSize;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.FilesView;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of the files of a case or a meeting, with the upload form.
@@ -21,7 +19,6 @@ import org.candour.web.common.form.FieldError;
  * @param replaces the file being replaced by a new version, if any
  * @param maxSize the maximum file size, formatted
  * @param maxBytes the same limit in bytes, for the client-side check
- * @param key the idempotency key
  * @param attached the names of the files that were accepted when others were rejected
  */
 public record FilesPage(
@@ -30,13 +27,11 @@ public record FilesPage(
     String address,
     List<Line> files,
     boolean canUpload,
-    List<Target> targets,
+    List<Question.Pick> targets,
     List<Line> replaces,
     String maxSize,
     long maxBytes,
-    String key,
-    List<String> attached,
-    ErrorSummary errors) {
+    List<String> attached) {
 
   /**
    * One file.
@@ -62,68 +57,44 @@ public record FilesPage(
       String erase,
       List<Line> earlier) {}
 
-  /** Something that a file can be attached to. */
-  public record Target(String value, String label, boolean selected) {}
+  /** Lists the files for another page, which links to this one. */
+  public static FilesPage of(FilesView view) {
+    return of(view, FilesPageLayout.of(view), "", "", List.of());
+  }
 
-  /** Returns a copy that replaces the file with the given sequence number, if the user may. */
-  FilesPage replacing(String place) {
+  /**
+   * Builds the page with its upload form.
+   *
+   * @param selected the target that is selected at first
+   * @param replaces the sequence number of the file to replace, which is ignored unless the user
+   *     may
+   */
+  static FilesPage of(
+      FilesView view,
+      FilesPageLayout layout,
+      String selected,
+      String replaces,
+      List<String> attached) {
+    List<Question.Pick> targets = new AttachmentTargetOptions(view, selected).all();
+    List<Line> files = view.files().stream().map(file -> line(file, view, layout)).toList();
     List<Line> replaced =
         files.stream()
             .filter(
-                file -> Long.toString(file.sequence()).equals(place) && !file.version().isEmpty())
+                file ->
+                    Long.toString(file.sequence()).equals(replaces) && !file.version().isEmpty())
             .toList();
-    return new FilesPage(
-        heads,
-        meetingName,
-        address,
-        files,
-        canUpload || !replaced.isEmpty(),
-        targets,
-        replaced,
-        maxSize,
-        maxBytes,
-        key,
-        attached,
-        errors);
-  }
-
-  /** Returns a copy that shows the result of an upload in which some files were rejected. */
-  FilesPage withUploadResult(List<String> accepted, List<FieldError> rejections) {
-    return new FilesPage(
-        heads,
-        meetingName,
-        address,
-        files,
-        canUpload,
-        targets,
-        replaces,
-        maxSize,
-        maxBytes,
-        key,
-        accepted,
-        ErrorSummary.of(rejections));
-  }
-
-  /** Lists the files for another page, which links to this one. */
-  public static FilesPage of(FilesView view) {
-    return of(view, FilesPageLayout.of(view), "");
-  }
-
-  static FilesPage of(FilesView view, FilesPageLayout layout, String selected) {
-    List<Target> targets = new AttachmentTargetOptions(view, selected).all();
+    boolean hasTarget = !targets.isEmpty() && !view.caller().closed();
     return new FilesPage(
         layout.heads(),
-        layout.of(),
+        layout.meetingName(),
         layout.address(),
-        view.files().stream().map(file -> line(file, view, layout)).toList(),
-        view.canAttach() || (!targets.isEmpty() && !view.caller().closed()),
+        files,
+        view.canAttach() || hasTarget || !replaced.isEmpty(),
         targets,
-        List.of(),
+        replaced,
         FileSize.format(view.largest()),
         view.largest(),
-        UUID.randomUUID().toString(),
-        List.of(),
-        ErrorSummary.of(List.of()));
+        attached);
   }
 
   private static Line line(FileView file, FilesView view, FilesPageLayout layout) {
@@ -138,10 +109,8 @@ public record FilesPage(
         AttachmentTargetOptions.value(file),
         file.by(),
         LondonTime.format(file.attached()),
-        !erased && view.replaceable().contains(file.sequence())
-            ? layout.address() + "?replaces=" + file.sequence()
-            : "",
-        view.caller().inBusinessUnit() && !erased ? layout.eraseUrl(file.sequence()) : "",
+        view.canReplace(file) ? layout.address() + "?replaces=" + file.sequence() : "",
+        view.canErase(file) ? layout.eraseUrl(file.sequence()) : "",
         file.earlier().stream().map(earlier -> line(earlier, view, layout)).toList());
   }
 

@@ -13,7 +13,7 @@ import org.candour.web.meetings.MeetingPage;
 
 /** The layout and URLs of the files page, below either a case or a meeting. */
 record FilesPageLayout(
-    Page page, List<CaseHeader> heads, String of, String address, String parentUrl) {
+    Page page, List<CaseHeader> heads, String meetingName, String address, String parentUrl) {
   private static final String TITLE = "Files";
   private static final String PATH = "/files";
   private static final String PAPERS = "/papers";
@@ -31,7 +31,7 @@ record FilesPageLayout(
       return new FilesPageLayout(
           MeetingPage.subpage(view.caller(), view.atMeeting().orElseThrow(), "Papers"),
           List.of(),
-          of(view).of(),
+          of(view).meetingName(),
           item + PAPERS,
           item);
     }

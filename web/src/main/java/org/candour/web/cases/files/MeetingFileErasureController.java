@@ -14,7 +14,6 @@ import org.candour.application.cases.files.FilesView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.time.LondonTime;
@@ -47,13 +46,7 @@ public class MeetingFileErasureController extends AbstractErasureController<File
   protected FilesView open() {
     return attachments
         .list(user(), new AttachmentTarget.AtMeeting(body, meeting))
-        .filter(view -> view.caller().inBusinessUnit())
         .orElseThrow(NotFoundException::new);
-  }
-
-  @Override
-  protected Caller caller(FilesView view) {
-    return view.caller();
   }
 
   @Override
@@ -78,14 +71,11 @@ public class MeetingFileErasureController extends AbstractErasureController<File
 
   @Override
   protected ErasureForm buildForm(FilesView view, FormData formData) {
-    FileView file =
-        view.at(sequence)
-            .filter(fileView -> fileView.state() != FileView.State.ERASED)
-            .orElseThrow(NotFoundException::new);
+    FileView file = view.at(sequence).filter(view::canErase).orElseThrow(NotFoundException::new);
     FilesPageLayout layout = FilesPageLayout.of(view);
     return new ErasureForm(
         new Subject(
-            layout.of(),
+            layout.meetingName(),
             sequence,
             file.name(),
             "Attached on " + LondonTime.format(file.attached()),

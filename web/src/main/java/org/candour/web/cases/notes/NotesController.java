@@ -15,9 +15,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.cases.notes.shared.SharedNoteService;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NoteCommand;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -26,7 +24,8 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class NotesController extends AbstractController {
+  private static final String SHARED_TEXT = "shared-text";
+
   @Inject NoteService noteService;
   @Inject SharedNoteService sharedNoteService;
 
@@ -44,10 +45,13 @@ public class NotesController extends AbstractController {
       @QueryParam("note") @DefaultValue("") String note,
       @QueryParam("done") @Nullable String done) {
     CaseView view = openCase();
-    return noteService
-        .list(view.caller().user(), reference)
-        .map(notes -> show(200, view, notes, note, FormData.empty(), List.of(), done))
-        .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference())));
+    Optional<List<PrivateNote>> notes = noteService.list(user(), reference);
+    if (notes.isEmpty()) {
+      return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
+    }
+    Optional<PrivateNote> edited = findNote(notes.get(), note);
+    return flow(view, notes.get(), edited.isPresent(), FlashMessage.textFor(done))
+        .show(edited.map(PrivateNoteForm::prefill).orElseGet(FormData::empty));
   }
 
   /**
@@ -55,89 +59,57 @@ public class NotesController extends AbstractController {
    */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData formData) {
+  public Response send(FormData data) {
     CaseView view = openCase();
-    List<PrivateNote> notes = noteService.list(view.caller().user(), reference).orElseGet(List::of);
-    if (formData.is("do", "share")) {
-      return share(view, notes, formData);
+    List<PrivateNote> notes = noteService.list(user(), reference).orElseGet(List::of);
+    if (data.is("do", "share")) {
+      return share(view, notes, data);
     }
-    PrivateNoteForm privateNoteForm =
-        new PrivateNoteForm(formData, findNote(notes, formData.text(PrivateNoteForm.NOTE)));
-    List<FieldError> errors = privateNoteForm.validate();
-    if (!errors.isEmpty()) {
-      return show(422, view, notes, privateNoteForm.id(), formData, errors, null);
-    }
-    return noteService
-        .save(
-            view.caller().user(),
-            reference,
-            privateNoteForm.id(),
-            privateNoteForm.text(),
-            privateNoteForm.dueDate(),
-            privateNoteForm.done())
-        .map(
-            kept ->
-                PageResponses.redirectTo(
-                    NotesPage.address(view),
-                    privateNoteForm.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED))
-        .orElseGet(
-            () ->
-                show(
-                    422,
-                    view,
-                    notes,
-                    privateNoteForm.id(),
-                    formData,
-                    List.of(
-                        FieldError.input(
-                            PrivateNoteForm.TEXT,
-                            view.erased().isPresent()
-                                ? "You cannot add notes because this case has been erased"
-                                : "You cannot add any more private notes to this case. Delete one first")),
-                    null));
+    PrivateNoteForm note =
+        new PrivateNoteForm(data, findNote(notes, data.text(PrivateNoteForm.NOTE)));
+    FormFlow flow =
+        flow(view, notes, note.before().isPresent(), "")
+            .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
+    return flow.ifValid(data, () -> save(view, note, flow));
   }
 
-  private Response share(CaseView view, List<PrivateNote> notes, FormData form) {
-    CommandOptions options =
-        new CommandOptions(
-                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
-            .confirmingMatches(form.matchReason());
-    NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(form.text(SharedNotesPanel.TEXT));
-    return OutcomePage.of(
-        sharedNoteService.add(view.caller().user(), reference, command, options),
-        updated -> PageResponses.redirectTo(NotesPage.address(view), FlashMessage.NOTE_SHARED),
-        (status, reasons) ->
-            show(
-                status,
-                view,
-                notes,
-                "",
-                form,
-                reasons.stream()
-                    .map(reason -> FieldError.of(reason, SharedNotesPanel.TEXT))
-                    .toList(),
-                null));
+  private Response save(CaseView view, PrivateNoteForm note, FormFlow flow) {
+    if (noteService
+        .save(user(), reference, note.id(), note.text(), note.dueDate(), note.done())
+        .isPresent()) {
+      return PageResponses.redirectTo(
+          NotesPage.address(view), note.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED);
+    }
+    String message =
+        view.erased().isPresent()
+            ? "You cannot add notes because this case has been erased"
+            : "You cannot add any more private notes to this case. Delete one first";
+    return flow.reject(
+        note.data(), List.of(FieldError.input(PrivateNoteForm.TEXT.name(), message)));
+  }
+
+  private Response share(CaseView view, List<PrivateNote> notes, FormData data) {
+    NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(data.text(SHARED_TEXT));
+    return flow(view, notes, false, "")
+        .refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, SHARED_TEXT)).toList())
+        .submit(
+            data,
+            options -> sharedNoteService.add(user(), reference, command, options),
+            NotesPage.address(view),
+            FlashMessage.NOTE_SHARED);
   }
 
   private static Optional<PrivateNote> findNote(List<PrivateNote> notes, String id) {
     return notes.stream().filter(note -> note.id().equals(id)).findFirst();
   }
 
-  private Response show(
-      int status,
-      CaseView view,
-      List<PrivateNote> notes,
-      String note,
-      FormData formData,
-      List<FieldError> errors,
-      @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "notes/notes.vm",
-        CaseHeader.subpage(view, "Notes")
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        NotesPage.of(
-            view, notes, findNote(notes, note), formData, errors, LondonTime.dayOf(now())));
+  private FormFlow flow(CaseView view, List<PrivateNote> notes, boolean editing, String banner) {
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "notes/notes.vm",
+                CaseHeader.subpage(view, "Notes").withBanner(banner),
+                NotesPage.of(view, notes, editing, LondonTime.dayOf(now()))));
   }
 }

@@ -1,26 +1,19 @@
 package org.candour.web.cases.notes;
 
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.FormData;
 
 /**
  * View model of a case's shared notes, with the form to add one.
  *
  * @param visible whether the user may see shared notes at all
- * @param text what the user has typed
- * @param key the idempotency key
  */
-public record SharedNotesPanel(
-    boolean visible, boolean canAdd, List<Line> notes, String text, String key) {
-
-  static final String TEXT = "shared-text";
+public record SharedNotesPanel(boolean visible, boolean canAdd, List<Line> notes) {
 
   /**
    * One note.
@@ -29,13 +22,11 @@ public record SharedNotesPanel(
    */
   public record Line(String text, String author, String date, String correctHref) {}
 
-  static SharedNotesPanel of(CaseView view, FormData form) {
+  static SharedNotesPanel of(CaseView view) {
     return new SharedNotesPanel(
         SharedNote.areVisible(view),
         SharedNote.canAdd(view),
-        SharedNote.in(view).stream().map(note -> line(view, note)).toList(),
-        form.text(TEXT),
-        UUID.randomUUID().toString());
+        SharedNote.in(view).stream().map(note -> line(view, note)).toList());
   }
 
   private static Line line(CaseView view, SharedNote note) {

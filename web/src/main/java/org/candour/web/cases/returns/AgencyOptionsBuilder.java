@@ -14,7 +14,6 @@ import org.candour.domain.body.Organisation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
 import org.candour.web.people.organisations.OrganisationContactFields;
@@ -28,7 +27,6 @@ final class AgencyOptionsBuilder {
   private final DirectoryView directory;
   private final List<AgencyRepresentatives> representatives;
   private final FormData form;
-  private final List<FieldError> errors;
   private final Set<String> selected;
   private int count;
 
@@ -37,14 +35,12 @@ final class AgencyOptionsBuilder {
       RequestTarget target,
       DirectoryView directory,
       List<AgencyRepresentatives> representatives,
-      FormData form,
-      List<FieldError> errors) {
+      FormData form) {
     this.view = view;
     this.target = target;
     this.directory = directory;
     this.representatives = representatives;
     this.form = form;
-    this.errors = errors;
     this.selected =
         form.fields().isEmpty() && target.asked().isEmpty()
             ? linkedToCase()
@@ -105,10 +101,12 @@ final class AgencyOptionsBuilder {
 
   private AgencyOption option(String agency, String name, boolean organisation) {
     Optional<AgencyRepresentatives> known =
-        representatives.stream().filter(of -> of.agency().equals(agency)).findFirst();
+        representatives.stream().filter(people -> people.agency().equals(agency)).findFirst();
     boolean noRespondent =
         !organisation
-            && known.filter(of -> of.named().isEmpty() && of.others().isEmpty()).isPresent();
+            && known
+                .filter(people -> people.named().isEmpty() && people.others().isEmpty())
+                .isPresent();
     List<OrganisationContact> contacts =
         directory.contactsOf(agency).stream()
             .filter(contact -> contact.invited() || !noRespondent)
@@ -118,15 +116,15 @@ final class AgencyOptionsBuilder {
     boolean offersNew = target.step().isPresent() && (needsContact || !organisation);
     count++;
     return new AgencyOption(
-        AgencyRequestForm.AGENCIES + (count == 1 ? "" : "-" + count),
+        AgencyRequestForm.AGENCIES + (count > 1 ? "-" + count : ""),
         agency,
         name,
         hint(contacts, organisation, needsContact),
         selected.contains(agency),
         organisation ? List.of() : known.map(this::candidates).orElse(List.of()),
-        offersNew ? newContact.inputs(name, errors) : List.of(),
-        needsContact,
-        newContact.read().isPresent());
+        newContact,
+        offersNew,
+        needsContact);
   }
 
   private static String hint(

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseService;
@@ -28,6 +28,7 @@ import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
@@ -35,10 +36,10 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
 
@@ -47,7 +48,6 @@ import org.candour.web.people.InvitationLinkPage;
 @Controller
 @RequestScoped
 public class AgencyRequestController extends AbstractController {
-  private static final int REFUSED = 422;
 
   @Inject CaseService caseService;
   @Inject ReturnRequestService returnRequestService;
@@ -71,24 +71,22 @@ public class AgencyRequestController extends AbstractController {
     CaseView view = open();
     FormData query = new FormData(uri.getQueryParameters());
     RequestTarget target = target(view, query);
-    if (!view.caller().inBusinessUnit() || view.caller().closed()) {
+    if (!view.caller().canChangeCases()) {
       return tab.show(view, Optional.empty(), "");
     }
     if (AuditView.auditIn(view).filter(audit -> !audit.missing().isEmpty()).isPresent()) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/audit");
     }
     if (query.all("chase").isEmpty()) {
-      return showRequest(
-          200,
-          view,
-          new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()),
-          List.of());
+      return requestFlow(
+              view, new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()))
+          .show();
     }
     Set<String> agencies = target.outstanding();
     agencies.retainAll(query.all("chase"));
     return agencies.isEmpty()
         ? PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.NOTHING_TO_CHASE)
-        : showChase(200, view, target, agencies, FormData.empty(), List.of());
+        : chaseFlow(view, target, agencies).show();
   }
 
   /** Requests or chases returns, according to the {@code do} field. */
@@ -96,9 +94,7 @@ public class AgencyRequestController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData form) {
     CaseView view = open();
-    if (!view.caller().inBusinessUnit()) {
-      throw new NotFoundException();
-    }
+    require(view.caller().canManageCases());
     RequestTarget target = target(view, form);
     return form.is("do", "remind") || form.is("do", "add-contact")
         ? chase(view, target, form)
@@ -106,144 +102,120 @@ public class AgencyRequestController extends AbstractController {
   }
 
   private Response request(CaseView view, AgencyRequestForm form) {
-    List<FieldError> errors = form.validate();
-    if (!errors.isEmpty()) {
-      return showRequest(REFUSED, view, form, errors);
-    }
-    BiFunction<Integer, List<Reason>, Response> onRefusal =
-        (status, reasons) ->
-            showRequest(status, view, form, reasons.stream().map(form::toError).toList());
+    FormFlow flow = requestFlow(view, form);
     if (form.target().step().isEmpty()) {
-      return OutcomePage.of(
-          caseService.execute(
-              view.caller().user(),
-              reference,
-              form.toInvolvement(),
-              CommandOptionFields.options(form.form())),
-          caseView ->
-              PageResponses.redirectTo(
-                  CaseHeader.url(view.caller(), reference), FlashMessage.AGENCIES),
-          onRefusal);
+      return flow.submit(
+          form.data(),
+          options ->
+              caseService.execute(view.caller().user(), reference, form.toInvolvement(), options),
+          CaseHeader.url(view.caller(), reference),
+          FlashMessage.AGENCIES);
     }
-    return execute(view, form.toCommand(tab.sendsEmail(view.caller())), form.form(), onRefusal);
+    return execute(view, flow, form.data(), () -> form.toCommand(tab.sendsEmail(view.caller())));
   }
 
-  private Response chase(CaseView view, RequestTarget target, FormData form) {
+  private Response chase(CaseView view, RequestTarget target, FormData data) {
     Set<String> agencies = target.outstanding();
-    if (!form.is("everybody", "yes")) {
-      agencies.retainAll(form.all(AgencyRequestForm.AGENCIES));
+    if (!data.is("everybody", "yes")) {
+      agencies.retainAll(data.all(AgencyRequestForm.AGENCIES));
     }
     if (agencies.isEmpty()) {
       return PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.NOTHING_TO_CHASE);
     }
     boolean mailServer = tab.sendsEmail(view.caller());
-    Map<String, NewContact> contacts = AgencyRequestForm.newContacts(agencies, form);
-    List<FieldError> incomplete =
-        agencies.stream()
-            .map(agency -> AgencyRequestForm.newContact(agency, form))
-            .flatMap(
-                fields ->
-                    (form.is("do", "add-contact") && contacts.isEmpty()
-                            ? fields.validateRequired()
-                            : fields.validate())
-                        .stream())
-            .toList();
-    if (!incomplete.isEmpty()) {
-      return showChase(REFUSED, view, target, agencies, form, incomplete);
-    }
+    Map<String, NewContact> contacts = AgencyRequestForm.newContacts(agencies, data);
+    FormFlow flow =
+        chaseFlow(view, target, agencies)
+            .refusals(
+                reasons ->
+                    reasons.stream().map(reason -> atContact(reason, agencies, data)).toList());
     if (contacts.isEmpty()
         && respondents(view, agencies).values().stream()
-            .allMatch(
-                people ->
-                    ReturnsPageBuilder.needsContact(people, mailServer)
-                        && (!mailServer || people.mailbox().isEmpty()))) {
-      return showChase(200, view, target, agencies, form, List.of());
+            .noneMatch(people -> isReachable(people, mailServer))) {
+      return flow.ifValid(data, () -> flow.show(data));
     }
     return execute(
         view,
-        new ReturnRequestCommand.ChaseReturns(
-            review, target.stepId(), agencies, contacts, mailServer),
-        form,
-        (status, reasons) ->
-            showChase(
-                status,
-                view,
-                target,
-                agencies,
-                form,
-                reasons.stream()
-                    .map(
-                        reason ->
-                            FieldError.of(
-                                reason,
-                                AgencyRequestForm.contactControl(
-                                        reason.field().orElse(""), agencies, form)
-                                    .orElse("")))
-                    .toList()));
+        flow,
+        data,
+        () ->
+            new ReturnRequestCommand.ChaseReturns(
+                review, target.stepId(), agencies, contacts, mailServer));
+  }
+
+  private static boolean isReachable(Respondents people, boolean mailServer) {
+    return !ReturnsPageBuilder.needsContact(people, mailServer)
+        || (mailServer && people.mailbox().isPresent());
+  }
+
+  private static List<FieldError> checkContacts(Set<String> agencies, FormData data) {
+    boolean required =
+        data.is("do", "add-contact") && AgencyRequestForm.newContacts(agencies, data).isEmpty();
+    return agencies.stream()
+        .map(agency -> AgencyRequestForm.newContact(agency, data))
+        .map(contact -> required ? contact.validateRequired() : contact.validate())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static FieldError atContact(Reason reason, Set<String> agencies, FormData data) {
+    String field = reason.field().orElse("");
+    return FieldError.of(
+        reason, AgencyRequestForm.contactControl(field, agencies, data).orElse(""));
+  }
+
+  private Response execute(
+      CaseView view, FormFlow flow, FormData data, Supplier<ReturnRequestCommand> command) {
+    return flow.submit(
+        data,
+        options ->
+            returnRequestService.execute(view.caller().user(), reference, command.get(), options),
+        receipt ->
+            receipt.isPresent()
+                ? confirm(open(), command.get(), receipt.get())
+                : PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.REQUEST_REPEATED));
   }
 
   /** Answers with the page rather than a redirect, because the receipt is not stored. */
-  private Response execute(
-      CaseView view,
-      ReturnRequestCommand command,
-      FormData form,
-      BiFunction<Integer, List<Reason>, Response> onRefusal) {
-    return OutcomePage.of(
-        returnRequestService.execute(
-            view.caller().user(), reference, command, CommandOptionFields.options(form)),
-        receipt ->
-            receipt
-                .map(found -> confirm(open(), command, found))
-                .orElseGet(
-                    () ->
-                        PageResponses.redirectTo(
-                            ReturnUrls.tab(view), FlashMessage.REQUEST_REPEATED)),
-        onRefusal);
-  }
-
   private Response confirm(CaseView view, ReturnRequestCommand command, RequestReceipt receipt) {
     List<InvitationLinkPage> links =
         receipt.links().stream().map(link -> InvitationLinkPage.of(link, request)).toList();
     return tab.show(view, Optional.of(RequestConfirmation.of(receipt, command, view, links)), "");
   }
 
-  private Response showRequest(
-      int status, CaseView view, AgencyRequestForm form, List<FieldError> errors) {
+  private FormFlow requestFlow(CaseView view, AgencyRequestForm form) {
+    return form.addChecks(FormFlow.of(shown -> requestPage(view, form, shown.errors())));
+  }
+
+  private FormPage requestPage(CaseView view, AgencyRequestForm form, List<FieldError> errors) {
     TenantUser user = view.caller().user();
+    DirectoryView directory = organisationService.view(user).orElseThrow(NotFoundException::new);
     List<AgencyOption.Group> groups =
         new AgencyOptionsBuilder(
                 view,
                 form.target(),
-                organisationService.view(user).orElseThrow(NotFoundException::new),
+                directory,
                 accessService.contacts(user, reference),
-                form.form(),
-                errors)
+                form.data())
             .build();
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "returns/ask.vm",
-        CaseHeader.subpage(view, "Request agency returns").failing(!errors.isEmpty()),
+        CaseHeader.subpage(view, "Request agency returns"),
         AgencyRequestPage.of(view, form, groups, tab.sendsEmail(view.caller()), errors));
   }
 
-  private Response showChase(
-      int status,
-      CaseView view,
-      RequestTarget target,
-      Set<String> agencies,
-      FormData form,
-      List<FieldError> errors) {
-    return PageResponses.show(
-        status,
+  private FormFlow chaseFlow(CaseView view, RequestTarget target, Set<String> agencies) {
+    return FormFlow.of(form -> chasePage(view, target, agencies, form.data()))
+        .check(data -> checkContacts(agencies, data));
+  }
+
+  private FormPage chasePage(
+      CaseView view, RequestTarget target, Set<String> agencies, FormData data) {
+    return new FormPage(
         "returns/chase.vm",
-        CaseHeader.subpage(view, "Chase returns").failing(!errors.isEmpty()),
+        CaseHeader.subpage(view, "Chase returns"),
         ChasePage.of(
-            view,
-            target,
-            respondents(view, agencies),
-            tab.sendsEmail(view.caller()),
-            form,
-            errors));
+            view, target, respondents(view, agencies), tab.sendsEmail(view.caller()), data));
   }
 
   private Map<String, Respondents> respondents(CaseView view, Set<String> agencies) {
@@ -262,9 +234,7 @@ public class AgencyRequestController extends AbstractController {
 
   private CaseView open() {
     CaseView view = openCase();
-    if (!view.reads(review)) {
-      throw new NotFoundException();
-    }
+    require(view.reads(review));
     return view;
   }
 }

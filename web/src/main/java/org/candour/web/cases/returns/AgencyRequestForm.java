@@ -17,77 +17,78 @@ import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.EventTime;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.people.organisations.OrganisationContactFields;
 import org.candour.web.people.organisations.OrganisationFields;
 
 /** The business unit's form for requesting returns. */
-record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
+record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   static final String AGENCIES = "agencies";
 
   /** The prefix of the field that selects a known person as an agency's contact. */
   static final String CONTACT = "contact-";
 
-  static final String MESSAGE = "words";
+  private static final Control<String> MESSAGE = Control.narrative("words", "The reason");
 
   /** The due date for all, where the policy sets none. */
-  static final String DUE = "due";
+  private static final Control<LocalDate> DUE = Control.date("due", "The due date");
 
-  /** The field that selects one agency to have a different deadline. */
-  static final String DEADLINE_AGENCY = "one";
+  private static final Control<LocalDate> DEADLINE = Control.date("until", "The deadline");
 
-  static final String DEADLINE = "until";
-  static final String REASON = "why";
+  /** The one agency that is to have that deadline. */
+  private static final Control<String> DEADLINE_AGENCY = Control.text("one");
+
+  private static final Control<String> REASON = CommandOptionFields.OVERRIDE_REASON;
 
   private static final int NEW_ORGANISATIONS = 3;
 
   /** Returns the inputs for a new contact at an agency. */
-  static OrganisationContactFields newContact(String agency, FormData form) {
-    return new OrganisationContactFields("new-" + agency + "-", form);
+  static OrganisationContactFields newContact(String agency, FormData data) {
+    return new OrganisationContactFields("new-" + agency + "-", data);
   }
 
   /** Returns the contacts typed for these agencies. */
-  static Map<String, NewContact> newContacts(Set<String> agencies, FormData form) {
+  static Map<String, NewContact> newContacts(Set<String> agencies, FormData data) {
     Map<String, NewContact> contacts = new TreeMap<>();
     agencies.forEach(
         agency ->
-            newContact(agency, form).read().ifPresent(contact -> contacts.put(agency, contact)));
+            newContact(agency, data).read().ifPresent(contact -> contacts.put(agency, contact)));
     return contacts;
   }
 
   /** Returns the input that a reason about a new contact refers to, if it is one. */
-  static Optional<String> contactControl(String field, Set<String> agencies, FormData form) {
+  static Optional<String> contactControl(String field, Set<String> agencies, FormData data) {
     return agencies.stream()
         .filter(agency -> field.startsWith(ReturnRequestService.contactField(agency)))
         .findFirst()
         .map(
             agency ->
-                newContact(agency, form)
+                newContact(agency, data)
                     .control(field.substring(ReturnRequestService.contactField(agency).length())));
   }
 
   Set<String> selected() {
-    return selectedIn(form);
+    return selectedIn(data);
   }
 
   /**
    * Returns the agencies that are ticked. The box for a whole group lists its ids, separated by
    * commas.
    */
-  static Set<String> selectedIn(FormData form) {
-    Set<String> selected = new TreeSet<>(form.all(AGENCIES));
-    form.all("agency-group").forEach(group -> selected.addAll(List.of(group.split(",", -1))));
+  static Set<String> selectedIn(FormData data) {
+    Set<String> selected = new TreeSet<>(data.all(AGENCIES));
+    data.all("agency-group").forEach(group -> selected.addAll(List.of(group.split(",", -1))));
     return selected;
   }
 
   List<OrganisationFields> organisationSlots() {
     return IntStream.rangeClosed(1, NEW_ORGANISATIONS)
-        .mapToObj(number -> new OrganisationFields("organisation-" + number + "-", form))
+        .mapToObj(number -> new OrganisationFields("organisation-" + number + "-", data))
         .toList();
   }
 
@@ -95,55 +96,53 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
     return organisationSlots().stream().filter(OrganisationFields::isUsed).toList();
   }
 
-  List<FieldError> validate() {
+  FormFlow addChecks(FormFlow flow) {
+    return flow.check(data -> checkRecipients())
+        .controls(DUE)
+        .check(data -> checkDueDateIsOpen())
+        .check(data -> checkAnswers())
+        .controls(deadlineControls())
+        .controls(MESSAGE, REASON)
+        .refusals(reasons -> reasons.stream().map(this::toError).toList());
+  }
+
+  private List<FieldError> checkRecipients() {
     List<FieldError> errors = new ArrayList<>();
     if (selected().isEmpty() && newOrganisations().isEmpty() && target.asked().isEmpty()) {
       errors.add(FieldError.input(AGENCIES, "Select at least one agency, or add an organisation"));
     }
-    selected().forEach(agency -> errors.addAll(newContact(agency, form).validate()));
+    selected().forEach(agency -> errors.addAll(newContact(agency, data).validate()));
     newOrganisations().forEach(organisation -> errors.addAll(organisation.contact().validate()));
-    DateInput.read(DUE, form)
-        .errors()
-        .ifPresent(fault -> errors.add(FieldError.input(DUE, "The due date " + fault)));
-    if (date(DUE).filter(day -> !target.takesDueDate()).isPresent()) {
-      errors.add(
-          FieldError.input(
-              "", "The policy sets the due date. Use “Set a different deadline” for one agency"));
-    }
-    errors.addAll(
-        FormAnswers.of(target.questions(facts), form).errors().stream()
-            .filter(this::blocks)
-            .toList());
-    errors.addAll(validateDeadline());
-    errors.addAll(CommandOptionFields.checkLength(MESSAGE, form));
-    errors.addAll(CommandOptionFields.checkLength(REASON, form));
     return errors;
+  }
+
+  private List<FieldError> checkDueDateIsOpen() {
+    if (DUE.find(data).isEmpty() || target.takesDueDate()) {
+      return List.of();
+    }
+    return List.of(
+        FieldError.input(
+            "", "The policy sets the due date. Use “Set a different deadline” for one agency"));
   }
 
   /** Whether a rule is enforced, and can be departed from, is left to the engine. */
-  private boolean blocks(FieldError error) {
-    return error.reason().rule().isEmpty();
+  private List<FieldError> checkAnswers() {
+    return FormAnswers.of(target.questions(facts), data).errors().stream()
+        .filter(error -> error.reason().rule().isEmpty())
+        .toList();
   }
 
-  private List<FieldError> validateDeadline() {
-    List<FieldError> errors = new ArrayList<>();
-    DateInput day = DateInput.read(DEADLINE, form);
-    boolean dated = day.when().isPresent() || day.errors().isPresent();
-    if (form.text(DEADLINE_AGENCY).isEmpty()) {
-      return dated
-          ? List.of(
-              FieldError.input(DEADLINE_AGENCY, "Select the agency that this deadline is for"))
-          : List.of();
+  /** A different deadline needs an agency, a date and a reason. */
+  private List<Control<?>> deadlineControls() {
+    if (DEADLINE_AGENCY.find(data).isPresent()) {
+      return List.of(
+          DEADLINE.required("Enter the agency’s deadline"),
+          Control.text(REASON.name()).required("Enter the reason for the different deadline"));
     }
-    day.errors()
-        .ifPresent(fault -> errors.add(FieldError.input(DEADLINE, "The deadline " + fault)));
-    if (!dated) {
-      errors.add(FieldError.input(DEADLINE, "Enter the agency’s deadline"));
-    }
-    if (form.text(REASON).isEmpty()) {
-      errors.add(FieldError.input(REASON, "Enter the reason for the different deadline"));
-    }
-    return errors;
+    boolean dated = DEADLINE.find(data).isPresent() || DEADLINE.error(data).isPresent();
+    return dated
+        ? List.of(DEADLINE_AGENCY.required("Select the agency that this deadline is for"))
+        : List.of();
   }
 
   ReturnRequestCommand toCommand(boolean mailServer) {
@@ -158,11 +157,11 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
                         fields.read(), fields.contact().read()))
             .toList(),
         selectedContacts(),
-        newContacts(selected(), form),
-        Optional.of(form.text(MESSAGE)).filter(text -> !text.isEmpty()),
-        date(DUE),
-        date(DEADLINE).map(day -> Map.of(form.text(DEADLINE_AGENCY), day)).orElse(Map.of()),
-        FormAnswers.of(target.questions(facts), form).values(),
+        newContacts(selected(), data),
+        MESSAGE.find(data),
+        DUE.find(data),
+        DEADLINE.find(data).map(day -> Map.of(DEADLINE_AGENCY.get(data), day)).orElse(Map.of()),
+        FormAnswers.of(target.questions(facts), data).values(),
         mailServer);
   }
 
@@ -176,22 +175,18 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
   private Map<String, PersonId> selectedContacts() {
     Map<String, PersonId> contacts = new TreeMap<>();
     selected().stream()
-        .filter(agency -> newContact(agency, form).read().isEmpty())
+        .filter(agency -> newContact(agency, data).read().isEmpty())
         .forEach(
             agency ->
-                form.person(CONTACT + agency).ifPresent(person -> contacts.put(agency, person)));
+                data.person(CONTACT + agency).ifPresent(person -> contacts.put(agency, person)));
     return contacts;
-  }
-
-  private Optional<LocalDate> date(String name) {
-    return DateInput.read(name, form).when().map(EventTime::day);
   }
 
   /** Attaches a reason for refusal to the input that it concerns. */
   FieldError toError(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(
-        reason, contactControl(field, selected(), form).orElseGet(() -> control(field)));
+        reason, contactControl(field, selected(), data).orElseGet(() -> control(field)));
   }
 
   private String control(String field) {
@@ -206,9 +201,11 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
         .anyMatch(question -> question.field().id().equals(field))) {
       return FormAnswers.ANSWER + field;
     }
-    if (field.equals(DEADLINE) && date(DEADLINE).isEmpty()) {
-      return DUE;
+    if (field.equals(DEADLINE.name()) && DEADLINE.find(data).isEmpty()) {
+      return DUE.name();
     }
-    return Set.of(DEADLINE, REASON, MESSAGE, AGENCIES).contains(field) ? field : "";
+    return Set.of(DEADLINE.name(), REASON.name(), MESSAGE.name(), AGENCIES).contains(field)
+        ? field
+        : "";
   }
 }

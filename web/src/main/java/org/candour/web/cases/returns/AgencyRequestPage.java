@@ -1,15 +1,13 @@
 package org.candour.web.cases.returns;
 
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Register;
+import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -23,6 +21,7 @@ import org.candour.web.people.organisations.OrganisationFields;
  * @param waitsFor what has to happen before the request can go out
  * @param asked the names of the agencies that have been asked already
  * @param returnQuestions what the agencies will be asked
+ * @param parentAgencies the agencies that a new organisation can come under
  * @param takesDueDate whether the user sets the due date
  * @param questions the questions of the step that the request completes
  * @param deadlineAgencies the agencies that can be given a different deadline
@@ -38,18 +37,12 @@ public record AgencyRequestPage(
     List<String> asked,
     List<String> returnQuestions,
     List<AgencyOption.Group> groups,
-    List<OrganisationFields.Inputs> newOrganisations,
+    List<OrganisationFields> newOrganisations,
+    List<Option> parentAgencies,
     boolean takesDueDate,
-    Question.Parts due,
     List<Question> questions,
-    String message,
-    List<Question.Pick> deadlineAgencies,
-    Question.Parts deadline,
-    String reason,
-    boolean reasonNeeded,
-    boolean mailServer,
-    String key,
-    ErrorSummary errors) {
+    List<Option> deadlineAgencies,
+    boolean mailServer) {
 
   static AgencyRequestPage of(
       CaseView view,
@@ -58,9 +51,12 @@ public record AgencyRequestPage(
       boolean mailServer,
       List<FieldError> errors) {
     RequestTarget target = request.target();
-    FormData form = request.form();
+    FormData form = request.data();
     Register register = view.framework().register();
-    List<OrganisationFields> slots = request.organisationSlots();
+    List<Option> parentAgencies =
+        view.caller().framework().policyAgencies().stream()
+            .map(agency -> new Option(agency.id(), agency.name()))
+            .toList();
     return new AgencyRequestPage(
         CaseHeader.name(view),
         ReturnUrls.request(view, target.review().review()),
@@ -74,31 +70,18 @@ public record AgencyRequestPage(
             .map(question -> question.field().label())
             .toList(),
         groups,
-        IntStream.range(0, slots.size())
-            .mapToObj(
-                i ->
-                    slots
-                        .get(i)
-                        .inputs(view.caller().framework(), "new organisation " + (i + 1), errors))
-            .toList(),
+        request.organisationSlots(),
+        parentAgencies,
         target.takesDueDate(),
-        Question.Parts.of(AgencyRequestForm.DUE, form),
         target.questions(request.facts()).stream()
             .map(question -> Question.of(question, form, errors))
             .toList(),
-        form.text(AgencyRequestForm.MESSAGE),
-        deadlineAgencies(register, target, groups, form),
-        Question.Parts.of(AgencyRequestForm.DEADLINE, form),
-        form.text(AgencyRequestForm.REASON),
-        errors.stream().anyMatch(FieldError::overridable)
-            || !form.text(AgencyRequestForm.REASON).isEmpty(),
-        mailServer,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        deadlineAgencies(register, target, groups),
+        mailServer);
   }
 
-  private static List<Question.Pick> deadlineAgencies(
-      Register register, RequestTarget target, List<AgencyOption.Group> groups, FormData form) {
+  private static List<Option> deadlineAgencies(
+      Register register, RequestTarget target, List<AgencyOption.Group> groups) {
     Stream<String> outstanding = target.outstanding().stream();
     Stream<String> notAsked =
         groups.stream()
@@ -106,12 +89,7 @@ public record AgencyRequestPage(
                 group -> Stream.concat(group.agency().stream(), group.organisations().stream()))
             .map(AgencyOption::value);
     return Stream.concat(outstanding, notAsked)
-        .map(
-            agency ->
-                new Question.Pick(
-                    agency,
-                    register.agencyName(agency),
-                    form.is(AgencyRequestForm.DEADLINE_AGENCY, agency)))
+        .map(agency -> new Option(agency, register.agencyName(agency)))
         .toList();
   }
 }

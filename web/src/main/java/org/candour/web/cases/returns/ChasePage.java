@@ -1,16 +1,13 @@
 package org.candour.web.cases.returns;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.TextField;
 import org.candour.web.people.organisations.OrganisationContactFields;
 
 /**
@@ -24,9 +21,7 @@ public record ChasePage(
     String cancelUrl,
     String step,
     List<Recipient> recipients,
-    boolean mailServer,
-    String key,
-    ErrorSummary errors) {
+    boolean mailServer) {
 
   /**
    * An agency to chase.
@@ -38,8 +33,7 @@ public record ChasePage(
       String name,
       List<String> known,
       boolean needsContact,
-      boolean contactTyped,
-      List<TextField> newContact) {}
+      OrganisationContactFields newContact) {}
 
   /** Returns whether no agency can be chased until a contact is added. */
   public boolean needsContact() {
@@ -51,31 +45,23 @@ public record ChasePage(
       RequestTarget target,
       Map<String, Respondents> agencies,
       boolean mailServer,
-      FormData form,
-      List<FieldError> errors) {
+      FormData data) {
+    List<Recipient> recipients = new ArrayList<>();
+    for (Map.Entry<String, Respondents> agency : new TreeMap<>(agencies).entrySet()) {
+      recipients.add(
+          new Recipient(
+              agency.getKey(),
+              view.framework().register().agencyName(agency.getKey()),
+              ReturnRow.contacts(agency.getValue()),
+              ReturnsPageBuilder.needsContact(agency.getValue(), mailServer),
+              AgencyRequestForm.newContact(agency.getKey(), data)));
+    }
     return new ChasePage(
         CaseHeader.name(view),
         ReturnUrls.request(view, target.review().review()),
         ReturnUrls.tab(view),
         target.stepId(),
-        new TreeMap<>(agencies)
-            .entrySet().stream()
-                .map(
-                    agency -> {
-                      String name = view.framework().register().agencyName(agency.getKey());
-                      OrganisationContactFields contact =
-                          AgencyRequestForm.newContact(agency.getKey(), form);
-                      return new Recipient(
-                          agency.getKey(),
-                          name,
-                          ReturnRow.contacts(agency.getValue()),
-                          ReturnsPageBuilder.needsContact(agency.getValue(), mailServer),
-                          contact.read().isPresent(),
-                          contact.inputs(name, errors));
-                    })
-                .toList(),
-        mailServer,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        recipients,
+        mailServer);
   }
 }

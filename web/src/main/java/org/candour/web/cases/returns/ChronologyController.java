@@ -19,11 +19,10 @@ import java.util.function.Function;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
@@ -31,12 +30,12 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
-import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,13 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ChronologyController extends AbstractController {
-  private static final int REFUSED = 422;
+  /** The hidden field that holds the fingerprint of the entry being edited. */
+  private static final String EDITED_ENTRY = "was";
+
+  private static final FieldError ENTRY_CHANGED =
+      FieldError.input(
+          "",
+          "A colleague changed or removed this entry while you had it open. Your version is below. Add it if it is still needed");
 
   private static final int MAX_ATTEMPTS = 4;
 
@@ -63,168 +68,141 @@ public class ChronologyController extends AbstractController {
   @GET
   public Response list(
       @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
-    ReturnView view = open(user());
-    return DraftChronology.of(view)
-        .filter(draftChronology -> view.sent().isEmpty())
-        .map(
-            draftChronology ->
-                show(
-                    200, draftChronology, Math.max(1, page), "", FormData.empty(), List.of(), done))
-        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
+    ReturnView view = open();
+    Optional<DraftChronology> draft = unsent(view);
+    if (draft.isEmpty()) {
+      return PageResponses.redirectTo(ReturnPage.url(view));
+    }
+    return flow(draft.get(), Math.max(1, page), "", FlashMessage.textFor(done)).show();
   }
 
   /** Shows the form for editing the entry at a position. */
   @GET
   @Path("{place: \\d{1,4}}")
-  public Response entry(@PathParam("place") int place) {
-    ReturnView view = open(user());
-    return DraftChronology.of(view)
-        .filter(
-            draftChronology ->
-                view.sent().isEmpty() && place > 0 && place <= draftChronology.entries().size())
-        .map(
-            draftChronology -> {
-              Map<String, Value> entry = draftChronology.entries().get(place - 1);
-              FormData filled =
-                  FormPrefill.with(ChronologyPage.ENTRY, parts(draftChronology), entry);
-              return show(
-                  200,
-                  draftChronology,
-                  1,
-                  DraftChronology.fingerprint(entry),
-                  filled,
-                  List.of(),
-                  null);
-            })
-        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view) + ChronologyPage.PATH));
-  }
-
-  private static List<Field> parts(DraftChronology draftChronology) {
-    return draftChronology.field().parts().stream().map(GroupSubfield::field).toList();
+  public Response entry(@PathParam("place") int position) {
+    ReturnView view = open();
+    Optional<DraftChronology> draft = unsent(view);
+    if (draft.isEmpty() || position < 1 || position > draft.get().entries().size()) {
+      return PageResponses.redirectTo(url(view));
+    }
+    Map<String, Value> entry = draft.get().entries().get(position - 1);
+    return flow(draft.get(), DraftChronology.fingerprint(entry))
+        .show(FormPrefill.with(ChronologyPage.ENTRY, draft.get().columns(), entry));
   }
 
   /** Adds, edits or removes an entry, or answers "none", according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(FormData formData) {
-    TenantUser user = user();
-    ReturnView view = open(user);
-    Optional<DraftChronology> asked = DraftChronology.of(view);
-    if (asked.isEmpty()) {
+  public Response write(FormData data) {
+    ReturnView view = open();
+    Optional<DraftChronology> draft = DraftChronology.of(view);
+    if (draft.isEmpty()) {
       return PageResponses.redirectTo(ReturnPage.url(view));
     }
-    DraftChronology draftChronology = asked.get();
-    String was = formData.text("was");
-    return switch (formData.text("do")) {
-      case "remove" -> execute(user, formData, now -> now.save(all -> without(all, was)));
-      case "none" -> execute(user, formData, now -> now.save(new Value.Nil()));
-      default -> entry(user, draftChronology, formData, was);
+    return switch (data.text("do")) {
+      case "remove" ->
+          execute(data, current -> current.replace(data.text(EDITED_ENTRY), List.of()));
+      case "none" -> execute(data, current -> current.save(new Value.Nil()));
+      default -> saveEntry(draft.get(), data);
     };
   }
 
-  private Response entry(
-      TenantUser user, DraftChronology draftChronology, FormData formData, String was) {
-    FormAnswers read = FormAnswers.read(ChronologyPage.ENTRY, parts(draftChronology), formData);
-    List<FieldError> errors = new ArrayList<>(read.errors());
-    for (GroupSubfield part : draftChronology.field().parts()) {
+  private Response saveEntry(DraftChronology draft, FormData data) {
+    String edited = data.text(EDITED_ENTRY);
+    FormAnswers entry = FormAnswers.read(ChronologyPage.ENTRY, draft.columns(), data);
+    return flow(draft, edited)
+        .check(sent -> checkEntry(draft, entry))
+        .ifValid(
+            data, () -> execute(data, current -> current.replace(edited, List.of(entry.values()))));
+  }
+
+  private static List<FieldError> checkEntry(DraftChronology draft, FormAnswers entry) {
+    List<FieldError> errors = new ArrayList<>(entry.errors());
+    for (GroupSubfield part : draft.field().parts()) {
       String name = ChronologyPage.ENTRY + part.field().id();
       if (part.needed()
-          && !read.values().containsKey(part.field().id())
+          && !entry.values().containsKey(part.field().id())
           && FieldError.messageFor(name, errors).isEmpty()) {
         errors.add(FieldError.input(name, "Enter “" + part.field().label() + "”"));
       }
     }
-    if (!errors.isEmpty()) {
-      return show(REFUSED, draftChronology, 1, was, formData, errors, null);
-    }
-    return execute(
-        user,
-        formData,
-        now ->
-            now.save(
-                all -> {
-                  List<Map<String, Value>> changed = without(all, was);
-                  changed.add(read.values());
-                  return changed;
-                }));
+    return errors;
   }
 
-  private static List<Map<String, Value>> without(
-      List<Map<String, Value>> all, String fingerprint) {
-    List<Map<String, Value>> left = new ArrayList<>(all);
-    all.stream()
-        .filter(entry -> DraftChronology.fingerprint(entry).equals(fingerprint))
-        .findFirst()
-        .ifPresent(left::remove);
-    return left;
+  private Response execute(FormData data, Function<DraftChronology, ReturnCommand> change) {
+    String edited = data.text(EDITED_ENTRY);
+    DraftChronology draft = openDraft();
+    FormFlow flow = flow(draft, "");
+    if (draft.hasLost(edited)) {
+      return flow.conflict(data, List.of(ENTRY_CHANGED));
+    }
+    return flow.reloading(() -> flow(openDraft(), ""))
+        .refusals(reasons -> explain(reasons, edited))
+        .submit(
+            data,
+            options -> saveWithRetry(draft, edited, change, options),
+            url(draft.view()),
+            FlashMessage.CHRONOLOGY);
   }
 
   /**
-   * Applies the change to the current entries, retrying on a write conflict, so that a colleague's
+   * Applies the change again to the current entries after a write conflict, so that a colleague's
    * concurrent edits are kept.
    */
-  private Response execute(
-      TenantUser user, FormData formData, Function<DraftChronology, ReturnCommand> change) {
-    Outcome<ReturnLocator> outcome = new Outcome.NotFound<>("chronology");
-    for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
-      DraftChronology now = DraftChronology.of(open(user)).orElseThrow(NotFoundException::new);
-      String was = formData.text("was");
-      if (!was.isEmpty() && now.findByFingerprint(was).isEmpty()) {
-        return show(409, now, 1, "", formData, List.of(entryChangedError()), null);
-      }
-      outcome =
-          returnService.execute(
-              user, reference, change.apply(now), CommandOptionFields.options(formData));
-      if (!(outcome instanceof Outcome.Changed<ReturnLocator>)) {
+  private Outcome<ReturnLocator> saveWithRetry(
+      DraftChronology draft,
+      String edited,
+      Function<DraftChronology, ReturnCommand> change,
+      CommandOptions options) {
+    Outcome<ReturnLocator> outcome =
+        returnService.execute(user(), reference, change.apply(draft), options);
+    for (int attempt = 1;
+        attempt < MAX_ATTEMPTS && outcome instanceof Outcome.Changed<?>;
+        attempt++) {
+      DraftChronology current = openDraft();
+      if (current.hasLost(edited)) {
         break;
       }
+      outcome = returnService.execute(user(), reference, change.apply(current), options);
     }
-    return OutcomePage.of(
-        outcome,
-        locator ->
-            PageResponses.redirectTo(
-                ReturnPage.url(open(user)) + ChronologyPage.PATH, FlashMessage.CHRONOLOGY),
-        (status, reasons) ->
-            show(
-                status,
-                DraftChronology.of(open(user)).orElseThrow(NotFoundException::new),
-                1,
-                "",
-                formData,
-                reasons.stream().map(ChronologyController::toFieldError).toList(),
-                null));
+    return outcome;
   }
 
-  private static FieldError entryChangedError() {
-    return FieldError.input(
-        "",
-        "A colleague changed or removed this entry while you had it open. Your version is below. Add it if it is still needed");
+  private List<FieldError> explain(List<Reason> reasons, String edited) {
+    boolean stale = reasons.stream().anyMatch(reason -> reason.kind() == Reason.Kind.STALE);
+    return stale && openDraft().hasLost(edited)
+        ? List.of(ENTRY_CHANGED)
+        : reasons.stream().map(reason -> FieldError.of(reason, "")).toList();
   }
 
-  private static FieldError toFieldError(Reason reason) {
-    return FieldError.of(reason, "");
-  }
-
-  private ReturnView open(TenantUser user) {
+  private ReturnView open() {
     return returnService
-        .view(user, new ReturnLocator(reference, review, step, agency))
+        .view(user(), new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(
-      int status,
-      DraftChronology draftChronology,
-      int page,
-      String was,
-      FormData formData,
-      List<FieldError> errors,
-      @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "returns/chronology.vm",
-        CaseHeader.subpage(draftChronology.view().inCase(), draftChronology.field().label())
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        ChronologyPage.of(draftChronology, page, was, formData, errors));
+  private DraftChronology openDraft() {
+    return DraftChronology.of(open()).orElseThrow(NotFoundException::new);
+  }
+
+  private static Optional<DraftChronology> unsent(ReturnView view) {
+    return view.sent().isEmpty() ? DraftChronology.of(view) : Optional.empty();
+  }
+
+  private static String url(ReturnView view) {
+    return ReturnPage.url(view) + ChronologyPage.PATH;
+  }
+
+  private static FormFlow flow(DraftChronology draft, String edited) {
+    return flow(draft, 1, edited, "");
+  }
+
+  private static FormFlow flow(DraftChronology draft, int page, String edited, String banner) {
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "returns/chronology.vm",
+                CaseHeader.subpage(draft.view().inCase(), draft.field().label()).withBanner(banner),
+                ChronologyPage.of(draft, page, edited, form.data(), form.errors())));
   }
 }

@@ -90,20 +90,12 @@ public class ChronologyImportController extends AbstractController {
         .chronologyImporter(user(), view)
         .map(
             importer ->
-                new ImportFlow(importer, wording, (status, page) -> show(status, view, page)));
+                new ImportFlow(importer, wording, CaseHeader.subpage(view.inCase(), TITLE)));
   }
 
   private ReturnView open() {
     return returnService
         .view(user(), new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
-  }
-
-  private Response show(int status, ReturnView view, ImportPage page) {
-    return PageResponses.show(
-        status,
-        ImportFlow.TEMPLATE,
-        CaseHeader.subpage(view.inCase(), TITLE).failing(status != 200),
-        page);
   }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.common.request.ListRows;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
@@ -12,7 +11,6 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Pager;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -20,7 +18,7 @@ import org.candour.web.common.form.Question;
 /**
  * View model of the page on which an agency writes its chronology.
  *
- * @param was the fingerprint of the entry being edited; empty when adding
+ * @param editedEntry the fingerprint of the entry being edited; empty when adding
  * @param none the label for answering that there are no entries; empty if that is not allowed
  */
 public record ChronologyPage(
@@ -35,10 +33,8 @@ public record ChronologyPage(
     List<Row> rows,
     Pager pager,
     List<Question> questions,
-    String was,
-    String none,
-    String key,
-    ErrorSummary errors) {
+    String editedEntry,
+    String none) {
   /** The path below the return's page. */
   static final String PATH = "/chronology";
 
@@ -49,40 +45,35 @@ public record ChronologyPage(
   public record Row(int number, List<String> cells, String href) {}
 
   static ChronologyPage of(
-      DraftChronology draftChronology,
+      DraftChronology draft,
       int page,
-      String was,
+      String editedEntry,
       FormData formData,
       List<FieldError> errors) {
-    String address = ReturnPage.url(draftChronology.view());
-    ListRows.Page<Row> rows = rows(draftChronology, page, address + PATH);
+    String address = ReturnPage.url(draft.view());
+    ListRows.Page<Row> rows = rows(draft, page, address + PATH);
     return new ChronologyPage(
-        CaseHeader.name(draftChronology.view().inCase()),
-        draftChronology.view().agencyName(),
-        draftChronology.field().label(),
-        draftChronology.field().hint().orElse(""),
-        draftChronology.summary(),
+        CaseHeader.name(draft.view().inCase()),
+        draft.view().agencyName(),
+        draft.field().label(),
+        draft.field().hint().orElse(""),
+        draft.summary(),
         address + PATH,
         address,
-        draftChronology.field().parts().stream().map(part -> part.field().label()).toList(),
-        was.isEmpty() ? rows.rows() : List.of(),
+        draft.field().parts().stream().map(part -> part.field().label()).toList(),
+        editedEntry.isEmpty() ? rows.rows() : List.of(),
         Pager.of(rows, address + PATH + "?page="),
-        draftChronology.field().parts().stream()
-            .map(part -> question(part, formData, errors))
-            .toList(),
-        was,
-        draftChronology.entries().isEmpty() ? draftChronology.field().none().orElse("") : "",
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        draft.field().parts().stream().map(part -> question(part, formData, errors)).toList(),
+        editedEntry,
+        draft.entries().isEmpty() ? draft.field().none().orElse("") : "");
   }
 
-  private static ListRows.Page<Row> rows(
-      DraftChronology draftChronology, int page, String address) {
-    List<Map<String, Value>> all = draftChronology.entries();
+  private static ListRows.Page<Row> rows(DraftChronology draft, int page, String address) {
+    List<Map<String, Value>> all = draft.entries();
     int from = Math.min(all.size(), (page - 1) * SIZE);
     List<Row> rows = new ArrayList<>();
     for (int i = from; i < Math.min(all.size(), from + SIZE); i++) {
-      rows.add(new Row(i + 1, cells(draftChronology.field(), all.get(i)), address + "/" + (i + 1)));
+      rows.add(new Row(i + 1, cells(draft.field(), all.get(i)), address + "/" + (i + 1)));
     }
     return new ListRows.Page<>(rows, page, SIZE, all.size());
   }

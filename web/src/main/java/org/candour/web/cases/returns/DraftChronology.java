@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.proof.ByteString;
 
@@ -41,6 +41,10 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
     return question.field();
   }
 
+  List<Field> columns() {
+    return field().parts().stream().map(GroupSubfield::field).toList();
+  }
+
   private Optional<Value> value() {
     return Optional.ofNullable(view.answers().get(field().id()));
   }
@@ -65,14 +69,22 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
         .substring(0, FINGERPRINT_LENGTH);
   }
 
-  /** Finds the entry with the given fingerprint. */
-  Optional<Map<String, Value>> findByFingerprint(String mark) {
-    return entries().stream().filter(entry -> fingerprint(entry).equals(mark)).findFirst();
+  private Optional<Map<String, Value>> find(String fingerprint) {
+    return entries().stream().filter(entry -> fingerprint(entry).equals(fingerprint)).findFirst();
   }
 
-  /** Builds the command that saves the changed entries in date order. */
-  ReturnCommand save(UnaryOperator<List<Map<String, Value>>> change) {
-    List<Map<String, Value>> changed = change.apply(new ArrayList<>(entries()));
+  /** Whether the entry being edited has been changed or removed. A new entry has no fingerprint. */
+  boolean hasLost(String fingerprint) {
+    return !fingerprint.isEmpty() && find(fingerprint).isEmpty();
+  }
+
+  /**
+   * Builds the command that removes any entry with this fingerprint and adds these, in date order.
+   */
+  ReturnCommand replace(String fingerprint, List<Map<String, Value>> added) {
+    List<Map<String, Value>> changed = new ArrayList<>(entries());
+    find(fingerprint).ifPresent(changed::remove);
+    changed.addAll(added);
     return save(changed.isEmpty() ? new Value.Text("") : Chronology.sorted(changed));
   }
 

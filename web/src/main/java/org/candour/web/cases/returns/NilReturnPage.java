@@ -1,7 +1,6 @@
 package org.candour.web.cases.returns;
 
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.domain.criteria.CaseSubject;
@@ -10,19 +9,18 @@ import org.candour.domain.form.Option;
 /**
  * View model of the page that confirms a nil return.
  *
- * @param who the name and date of birth of the person that the request is about
+ * @param subject the name and date of birth of the person that the request is about
  * @param hasDraft whether any answer has been saved, which will not be sent
  * @param files the names of the attached files, which will be sent
  */
 public record NilReturnPage(
-    String who,
+    String subject,
     String agency,
     String option,
     String label,
     boolean hasDraft,
     List<String> files,
-    String action,
-    String key) {
+    String action) {
 
   static NilReturnPage of(ReturnView view, Option option, List<FileView> files) {
     return new NilReturnPage(
@@ -32,7 +30,6 @@ public record NilReturnPage(
         option.label(),
         !view.answers().isEmpty(),
         files.stream().map(FileView::name).toList(),
-        ReturnPage.url(view),
-        UUID.randomUUID().toString());
+        ReturnPage.url(view));
   }
 }

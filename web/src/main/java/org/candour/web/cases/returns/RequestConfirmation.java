@@ -97,38 +97,38 @@ public record RequestConfirmation(
   }
 
   private static String describe(RequestReceipt.Delivery delivery, RequestReceipt receipt) {
-    List<String> known = ReturnRow.contacts(delivery.respondents());
-    String access =
-        delivery.inviteeNeedsAccess()
-            ? " Once the new contact accepts, add them to this case."
-            : "";
-    if (!delivery.reached()) {
-      if (known.isEmpty()) {
-        return delivery.name()
-            + (receipt.emailsSent() && !receipt.waiting()
-                ? " was not emailed because it has no contact."
-                : " has no contact.");
-      }
-      boolean noAddress = receipt.emailsSent() && !receipt.waiting();
-      return delivery.name()
-          + (noAddress ? " was not emailed because there is no email address for " : ": ")
-          + String.join("; ", known)
-          + "."
-          + access;
-    }
-    List<String> sent = new ArrayList<>(delivery.emailed());
-    delivery.mailbox().ifPresent(mailbox -> sent.add("the team mailbox"));
     return delivery.name()
-        + ":"
-        + (sent.isEmpty() ? "" : " emailed " + Sentence.and(sent) + ".")
-        + (delivery.invited().isEmpty()
-            ? ""
-            : " "
-                + (sent.isEmpty() ? "invited " : "Invited ")
-                + Sentence.and(delivery.invited())
-                + " by email to set up an account.")
-        + (cannotRespond(delivery) ? " It has no contact who can sign in to respond." : "")
-        + access;
+        + (delivery.reached() ? whoWasReached(delivery) : whyNotReached(delivery, receipt));
+  }
+
+  private static String whyNotReached(RequestReceipt.Delivery delivery, RequestReceipt receipt) {
+    List<String> known = ReturnRow.contacts(delivery.respondents());
+    boolean emailExpected = receipt.emailsSent() && !receipt.waiting();
+    if (known.isEmpty()) {
+      return emailExpected ? " was not emailed because it has no contact." : " has no contact.";
+    }
+    String lead = emailExpected ? " was not emailed because there is no email address for " : ": ";
+    return lead + String.join("; ", known) + "." + accessReminder(delivery);
+  }
+
+  private static String whoWasReached(RequestReceipt.Delivery delivery) {
+    List<String> emailed = new ArrayList<>(delivery.emailed());
+    delivery.mailbox().ifPresent(mailbox -> emailed.add("the team mailbox"));
+    String text = emailed.isEmpty() ? ":" : ": emailed " + Sentence.and(emailed) + ".";
+    if (!delivery.invited().isEmpty()) {
+      String verb = emailed.isEmpty() ? " invited " : " Invited ";
+      text += verb + Sentence.and(delivery.invited()) + " by email to set up an account.";
+    }
+    if (cannotRespond(delivery)) {
+      text += " It has no contact who can sign in to respond.";
+    }
+    return text + accessReminder(delivery);
+  }
+
+  private static String accessReminder(RequestReceipt.Delivery delivery) {
+    return delivery.inviteeNeedsAccess()
+        ? " Once the new contact accepts, add them to this case."
+        : "";
   }
 
   private static boolean cannotRespond(RequestReceipt.Delivery delivery) {

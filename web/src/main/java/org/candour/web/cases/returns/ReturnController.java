@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
@@ -23,11 +24,12 @@ import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.work.home.HomeService;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
@@ -35,10 +37,11 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +53,10 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ReturnController extends AbstractController {
-  private static final int CONFLICT = 409;
-  private static final int REFUSED = 422;
+  private static final FieldError UNSEEN_CHANGES =
+      FieldError.input(
+          "",
+          "A colleague changed this return while you had it open. Their changes and yours are shown below. Check them, then send it again");
   private static final String NIL = "nil";
 
   @Inject AccessService accessService;
@@ -70,11 +75,9 @@ public class ReturnController extends AbstractController {
    * link here.
    */
   @GET
-  public Response theirs() {
+  public Response ownReturn() {
     TenantUser user = user();
-    if (!accessService.hasAccess(user, reference)) {
-      throw new NotFoundException();
-    }
+    require(accessService.hasAccess(user, reference));
     String address = Urls.of("p", partnership, "cases", reference);
     return PageResponses.redirectTo(
         returnService
@@ -92,26 +95,25 @@ public class ReturnController extends AbstractController {
       @PathParam("agency") String agency,
       @QueryParam("done") @Nullable String done,
       @Context UriInfo uri) {
-    TenantUser user = user();
-    ReturnView view = open(user, agency);
-    if (view.inCase()
+    ReturnView view = open(agency);
+    if (isAuditForm(view)) {
+      return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
+    }
+    FormData query = new FormData(uri.getQueryParameters());
+    Optional<Option> nilReturn = new ReturnForm(view, FormData.empty()).nilReturn(query.text(NIL));
+    if (nilReturn.isPresent() && view.sent().isEmpty()) {
+      return FormFlow.of(form -> nilPage(view, nilReturn.get())).show();
+    }
+    return FormFlow.of(form -> page(view, form, FlashMessage.textFor(done))).show();
+  }
+
+  private boolean isAuditForm(ReturnView view) {
+    return view.inCase()
         .assessment()
         .matter()
         .flatMap(matter -> matter.type().audit())
         .filter(audit -> audit.returns().equals(step))
-        .isPresent()) {
-      return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
-    }
-    return new ReturnForm(view, FormData.empty())
-        .nilReturn(new FormData(uri.getQueryParameters()).text(NIL))
-        .filter(option -> view.sent().isEmpty())
-        .map(
-            option ->
-                PageResponses.show(
-                    "returns/nil.vm",
-                    frame(user, view, "Send a nil return?"),
-                    NilReturnPage.of(view, option, files(user, view.at()))))
-        .orElseGet(() -> show(200, user, view, FormData.empty(), List.of(), done));
+        .isPresent();
   }
 
   /**
@@ -121,171 +123,161 @@ public class ReturnController extends AbstractController {
   @POST
   @Path("{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(@PathParam("agency") String agency, FormData formData) {
-    TenantUser user = user();
-    ReturnView view = open(user, agency);
-    ReturnForm returnForm = new ReturnForm(view, formData);
-    if (!formData.text(NIL).isEmpty()) {
-      return saveAndRedirect(user, returnForm, confirmNilUrl(view, formData.text(NIL)));
+  public Response write(@PathParam("agency") String agency, FormData data) {
+    ReturnView view = open(agency);
+    ReturnForm form = new ReturnForm(view, data);
+    if (!data.text(NIL).isEmpty()) {
+      return save(form, () -> confirmNilReturn(view, data.text(NIL)));
     }
-    return switch (formData.text("do")) {
-      case "answer" -> sendNilReturn(user, returnForm);
+    return switch (data.text("do")) {
+      case "answer" -> sendNilReturn(form);
       case "take-back" ->
           execute(
-              user,
-              returnForm,
+              form,
               new ReturnCommand.TakeBackReturn(review, step, agency),
               FlashMessage.RETURN_TAKEN_BACK);
-      case "send", ReturnForm.SEND_INCOMPLETE -> send(user, returnForm);
+      case "send", ReturnForm.SEND_INCOMPLETE -> ifAnswersValid(form, () -> send(form));
       case "chronology" ->
-          saveAndRedirect(
-              user, returnForm, ReturnPage.url(returnForm.view()) + ChronologyPage.PATH);
-      case "files" -> saveAndRedirect(user, returnForm, ReturnPage.files(returnForm.view()));
-      case "ask" -> requestApproval(user, returnForm);
-      case "hand-back" ->
-          execute(user, returnForm, returnForm.sendBack(), FlashMessage.HANDED_BACK);
-      default -> save(user, returnForm);
+          save(form, () -> PageResponses.redirectTo(ReturnPage.url(view) + ChronologyPage.PATH));
+      case "files" -> save(form, () -> PageResponses.redirectTo(ReturnPage.filesUrl(view)));
+      case "ask" -> saveAndRequestApproval(form);
+      case "hand-back" -> execute(form, form.sendBack(), FlashMessage.HANDED_BACK);
+      default ->
+          save(
+              form,
+              () -> PageResponses.redirectTo(ReturnPage.url(view), FlashMessage.RETURN_SAVED));
     };
   }
 
-  private Response sendNilReturn(TenantUser user, ReturnForm form) {
+  private Response sendNilReturn(ReturnForm form) {
     String option = form.formData().text(ReturnForm.OPTION);
     return form.formData().is("confirm", "yes")
-        ? execute(user, form, form.answer(Optional.of(option), Map.of()), FlashMessage.RETURN_SENT)
-        : PageResponses.redirectTo(confirmNilUrl(form.view(), option));
+        ? execute(form, form.answer(Optional.of(option), Map.of()), FlashMessage.RETURN_SENT)
+        : confirmNilReturn(form.view(), option);
   }
 
-  private static String confirmNilUrl(ReturnView view, String option) {
-    return ReturnPage.url(view) + "?" + NIL + "=" + Urls.encode(option);
+  private static Response confirmNilReturn(ReturnView view, String option) {
+    return PageResponses.redirectTo(ReturnPage.url(view) + "?" + NIL + "=" + Urls.encode(option));
   }
 
-  private Response save(TenantUser user, ReturnForm form) {
-    if (!form.errors().isEmpty()) {
-      int status = form.concurrentEdits().isEmpty() ? REFUSED : CONFLICT;
-      return show(status, user, form.view(), form.formData(), form.errors(), null);
-    }
-    return form.save()
-        .map(command -> execute(user, form, command, FlashMessage.RETURN_SAVED))
-        .orElseGet(
-            () -> PageResponses.redirectTo(ReturnPage.url(form.view()), FlashMessage.RETURN_SAVED));
+  /** Saves any changes to the draft, and continues only if that succeeds. */
+  private Response save(ReturnForm form, Supplier<Response> next) {
+    return ifAnswersValid(
+        form, () -> form.save().map(command -> execute(form, command, next)).orElseGet(next));
   }
 
-  /** Saves the form, then redirects to another page of the return. */
-  private Response saveAndRedirect(TenantUser user, ReturnForm form, String address) {
-    Response saved = save(user, form);
-    return saved.getStatus() == Response.Status.SEE_OTHER.getStatusCode()
-        ? PageResponses.redirectTo(address)
-        : saved;
+  private Response ifAnswersValid(ReturnForm form, Supplier<Response> next) {
+    if (!form.concurrentEdits().isEmpty()) {
+      return flow(form).conflict(form.formData(), form.errors());
+    }
+    return flow(form).check(data -> form.errors()).ifValid(form.formData(), next);
   }
 
-  /** Saves the form, then asks a manager to approve the whole return. */
-  private Response requestApproval(TenantUser user, ReturnForm form) {
-    if (form.option().isEmpty() && !form.options().isEmpty()) {
-      FieldError choose = noOption(form);
-      return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
+  private Response saveAndRequestApproval(ReturnForm form) {
+    Optional<FieldError> missingOption = form.missingOption();
+    if (missingOption.isPresent()) {
+      return flow(form).reject(form.formData(), List.of(missingOption.get()));
     }
-    if (form.requestApproval().isEmpty()) {
-      FieldError choose =
-          FieldError.input(ReturnForm.MANAGER, "Select the manager who will approve it");
-      return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
-    }
-    Response saved = save(user, form);
-    if (saved.getStatus() != Response.Status.SEE_OTHER.getStatusCode()) {
-      return saved;
-    }
-    ReturnForm now = new ReturnForm(open(user, form.view().at().agency()), form.formData());
-    return execute(user, now, now.requestApproval().orElseThrow(), FlashMessage.ASKED_TO_AGREE);
+    return flow(form)
+        .controls(ReturnForm.MANAGER)
+        .ifValid(form.formData(), () -> save(form, () -> requestApproval(reload(form))));
   }
 
-  private Response send(TenantUser user, ReturnForm form) {
-    if (!form.errors().isEmpty()) {
-      return save(user, form);
-    }
+  private Response requestApproval(ReturnForm saved) {
+    return execute(saved, saved.requestApproval(), FlashMessage.ASKED_TO_AGREE);
+  }
+
+  private Response send(ReturnForm form) {
+    FormData data = form.formData();
     if (!form.hasSeenLatest()) {
-      FieldError unseen =
-          FieldError.input(
-              "",
-              "A colleague changed this return while you had it open. Their changes and yours are shown below. Check them, then send it again");
-      return show(CONFLICT, user, form.view(), form.formData(), List.of(unseen), null);
+      return flow(form).conflict(data, List.of(UNSEEN_CHANGES));
     }
-    if (form.option().isEmpty() && !form.options().isEmpty()) {
-      FieldError choose = noOption(form);
-      return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
+    Optional<FieldError> missingOption = form.missingOption();
+    if (missingOption.isPresent()) {
+      return flow(form).reject(data, List.of(missingOption.get()));
     }
-    if (form.formData().is("do", "send")
-        && !form.blankExpectedQuestions().isEmpty()
-        && !form.willBeRefusedAsEmpty(files(user, form.view().at()))) {
-      return show(200, user, form.view(), form.formData(), List.of(), null);
+    boolean warnsOfBlanks =
+        data.is("do", "send")
+            && !form.blankExpectedQuestions().isEmpty()
+            && !form.willBeRefusedAsEmpty(files(form.view()));
+    if (warnsOfBlanks) {
+      return flow(form).show(data);
     }
     return execute(
-        user,
         form,
         form.send(),
         form.view().isReturn() ? FlashMessage.RETURN_SENT : FlashMessage.REPLY_SENT);
   }
 
-  private static FieldError noOption(ReturnForm form) {
-    return FieldError.input(
-        ReturnForm.OPTION,
-        form.view().isReturn() ? "Select the type of return" : "Select your reply");
+  private Response execute(ReturnForm form, ReturnCommand command, FlashMessage message) {
+    return execute(
+        form, command, () -> PageResponses.redirectTo(ReturnPage.url(form.view()), message));
   }
 
-  /** An agency contact whose only request this is gets no menu. */
-  private Page frame(TenantUser user, ReturnView view, String title) {
-    Page frame = CaseHeader.subpage(view.inCase(), title);
-    return frame.agencyContact() && homeService.soleRequest(user).equals(Optional.of(reference))
-        ? frame.withoutNavigation()
-        : frame;
+  private Response execute(ReturnForm form, ReturnCommand command, Supplier<Response> next) {
+    TenantUser user = form.view().inCase().caller().user();
+    return flow(form)
+        .reloading(() -> flow(reload(form)))
+        .refusals(reasons -> explain(form, reasons))
+        .submit(
+            form.formData(),
+            options -> returnService.execute(user, reference, command, options),
+            locator -> next.get());
   }
 
-  private Response execute(
-      TenantUser user, ReturnForm form, ReturnCommand command, FlashMessage message) {
-    CommandOptions options = CommandOptionFields.options(form.formData());
-    return OutcomePage.of(
-        returnService.execute(user, reference, command, options),
-        now -> PageResponses.redirectTo(ReturnPage.url(form.view()), message),
-        (status, reasons) -> {
-          ReturnForm now = new ReturnForm(open(user, command.agency()), form.formData());
-          List<FieldError> errors =
-              status == CONFLICT && !now.concurrentEdits().isEmpty()
-                  ? now.concurrentEdits()
-                  : reasons.stream().map(now::errors).toList();
-          return show(status, user, now.view(), now.formData(), errors, null);
-        });
+  /** After a write conflict, says which answers a colleague changed if it can. */
+  private List<FieldError> explain(ReturnForm form, List<Reason> reasons) {
+    boolean stale = reasons.stream().anyMatch(reason -> reason.kind() == Reason.Kind.STALE);
+    List<FieldError> edits = stale ? reload(form).concurrentEdits() : List.of();
+    return edits.isEmpty() ? reasons.stream().map(form::toError).toList() : edits;
   }
 
-  private ReturnView open(TenantUser user, String agency) {
+  private ReturnView open(String agency) {
     return returnService
-        .view(user, new ReturnLocator(reference, review, step, agency))
+        .view(user(), new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(
-      int status,
-      TenantUser user,
-      ReturnView view,
-      FormData formData,
-      List<FieldError> errors,
-      @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "returns/return.vm",
-        frame(user, view, view.isReturn() ? "Your return" : view.duty().taskName())
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        ReturnPage.of(view, files(user, view.at()), formData, errors, now()));
+  private ReturnForm reload(ReturnForm form) {
+    return new ReturnForm(open(form.view().at().agency()), form.formData());
   }
 
-  private List<FileView> files(TenantUser user, ReturnLocator locator) {
+  private FormFlow flow(ReturnForm form) {
+    return FormFlow.of(shown -> page(form.view(), shown, ""));
+  }
+
+  private FormPage page(ReturnView view, FormView form, String banner) {
+    String title = view.isReturn() ? "Your return" : view.duty().taskName();
+    return new FormPage(
+        "returns/return.vm",
+        layout(view, title).withBanner(banner),
+        ReturnPage.of(view, files(view), form.data(), form.errors(), now()));
+  }
+
+  private FormPage nilPage(ReturnView view, Option option) {
+    return new FormPage(
+        "returns/nil.vm",
+        layout(view, "Send a nil return?"),
+        NilReturnPage.of(view, option, files(view)));
+  }
+
+  /** An agency contact whose only request this is gets no menu. */
+  private Page layout(ReturnView view, String title) {
+    Page layout = CaseHeader.subpage(view.inCase(), title);
+    TenantUser user = view.inCase().caller().user();
+    return layout.agencyContact() && homeService.soleRequest(user).equals(Optional.of(reference))
+        ? layout.withoutNavigation()
+        : layout;
+  }
+
+  private List<FileView> files(ReturnView view) {
     FilesView all =
         attachments
-            .list(user, new AttachmentTarget.InCase(reference))
+            .list(view.inCase().caller().user(), new AttachmentTarget.InCase(reference))
             .orElseThrow(NotFoundException::new);
     return all.files().stream()
-        .filter(
-            file ->
-                file.of().equals(Optional.of(new ReviewStepKey(locator.review(), locator.step()))))
-        .filter(file -> file.agency().equals(Optional.of(locator.agency())))
+        .filter(file -> file.of().equals(Optional.of(new ReviewStepKey(review, step))))
+        .filter(file -> file.agency().equals(Optional.of(view.at().agency())))
         .toList();
   }
 }

@@ -19,7 +19,9 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.documents.ReturnContent;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FieldFingerprints;
 import org.candour.web.common.form.FormAnswers;
@@ -32,7 +34,9 @@ import org.candour.web.common.form.FormMerge;
  */
 record ReturnForm(ReturnView view, FormData formData) {
   static final String OPTION = "option";
-  static final String MANAGER = "manager";
+  private static final String NO_MANAGER = "Select the manager who will approve it";
+  static final Control<PersonId> MANAGER =
+      Control.text("manager").required(NO_MANAGER).parse(PersonId::of, NO_MANAGER);
   static final String REASON = "reason";
 
   /** The action that sends a return although expected questions are blank. */
@@ -46,7 +50,7 @@ record ReturnForm(ReturnView view, FormData formData) {
         .toList();
   }
 
-  FormMerge revision() {
+  FormMerge merge() {
     return new FormMerge(FormAnswers.ANSWER, fields(), view.answers(), formData);
   }
 
@@ -85,7 +89,7 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** Returns an error for each field that a colleague changed while this form was open. */
   List<FieldError> concurrentEdits() {
-    return revision()
+    return merge()
         .conflicts(
             field ->
                 view.saved().stream()
@@ -98,7 +102,7 @@ record ReturnForm(ReturnView view, FormData formData) {
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(concurrentEdits());
     errors.addAll(
-        FormAnswers.read(FormAnswers.ANSWER, revision().editedFields(), formData).errors().stream()
+        FormAnswers.read(FormAnswers.ANSWER, merge().editedFields(), formData).errors().stream()
             .filter(fieldError -> FieldError.messageFor(fieldError.control(), errors).isEmpty())
             .toList());
     return errors;
@@ -117,8 +121,8 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** Returns the changed answers. A cleared answer is represented by empty text. */
   private Map<String, Value> changes() {
-    Map<String, Value> changes = new HashMap<>(revision().changes());
-    revision().cleared().stream()
+    Map<String, Value> changes = new HashMap<>(merge().changes());
+    merge().cleared().stream()
         .filter(view.answers()::containsKey)
         .forEach(field -> changes.put(field, new Value.Text("")));
     return changes;
@@ -148,22 +152,27 @@ record ReturnForm(ReturnView view, FormData formData) {
    */
   List<String> blankExpectedQuestions() {
     Map<String, Value> answers = answersToSend();
-    String chosen = option().orElse("");
     List<PathwayQuestion> unanswered =
         view.questions().stream()
-            .filter(ask -> ask.onlyFor().isEmpty() || ask.onlyFor().contains(chosen))
-            .filter(ask -> ask.rule().isPresent() && !ask.isExcusedBy(answers) && !ask.isDocument())
+            .filter(this::appliesToOption)
             .filter(
-                ask ->
+                question ->
+                    question.rule().isPresent()
+                        && !question.isExcusedBy(answers)
+                        && !question.isDocument())
+            .filter(
+                question ->
                     ReturnContent.isBlank(
-                        answers.getOrDefault(ask.field().id(), new Value.Text(""))))
+                        answers.getOrDefault(question.field().id(), new Value.Text(""))))
             .toList();
     boolean refused =
         unanswered.stream()
-            .map(ask -> ask.rule().orElseThrow().level())
+            .map(question -> question.rule().orElseThrow().level())
             .anyMatch(
                 level -> level == Enforcement.REFUSE || level == Enforcement.REFUSE_UNLESS_REASON);
-    return refused ? List.of() : unanswered.stream().map(ask -> ask.field().label()).toList();
+    return refused
+        ? List.of()
+        : unanswered.stream().map(question -> question.field().label()).toList();
   }
 
   /** Returns the answers that apply to the selected option. */
@@ -171,33 +180,29 @@ record ReturnForm(ReturnView view, FormData formData) {
     Map<String, Value> all = new HashMap<>(view.answers());
     all.putAll(changes());
     all.putAll(view.knownAnswers());
-    String chosen = option().orElse("");
-    all.entrySet()
-        .removeIf(
-            answer ->
-                answer.getValue().equals(new Value.Text(""))
-                    || view.askedQuestions().stream()
-                        .noneMatch(
-                            question ->
-                                question.field().id().equals(answer.getKey())
-                                    && (question.onlyFor().isEmpty()
-                                        || question.onlyFor().contains(chosen))));
+    all.values().removeIf(new Value.Text("")::equals);
+    all.keySet()
+        .retainAll(
+            view.askedQuestions().stream()
+                .filter(this::appliesToOption)
+                .map(question -> question.field().id())
+                .toList());
     return all;
   }
 
+  private boolean appliesToOption(PathwayQuestion question) {
+    return question.onlyFor().isEmpty() || question.onlyFor().contains(option().orElse(""));
+  }
+
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
-  Optional<ReturnCommand> requestApproval() {
-    return formData
-        .person(MANAGER)
-        .map(
-            manager ->
-                new ReturnCommand.AskForWord(
-                    view.at().review(),
-                    view.at().step(),
-                    view.at().agency(),
-                    manager,
-                    option(),
-                    view.seen()));
+  ReturnCommand requestApproval() {
+    return new ReturnCommand.AskForWord(
+        view.at().review(),
+        view.at().step(),
+        view.at().agency(),
+        MANAGER.get(formData),
+        option(),
+        view.seen());
   }
 
   /** Builds the command that hands the return back to its author. */
@@ -212,16 +217,29 @@ record ReturnForm(ReturnView view, FormData formData) {
         view.at().review(), view.at().step(), view.at().agency(), option, answers, view.seen());
   }
 
+  /** Returns an error if there are options and none is selected, either now or in the draft. */
+  Optional<FieldError> missingOption() {
+    if (option().isPresent() || options().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FieldError.input(
+            OPTION, view.isReturn() ? "Select the type of return" : "Select your reply"));
+  }
+
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
-    String field = reason.field().orElse("");
-    return FieldError.of(
-        reason,
-        view.askedQuestions().stream().anyMatch(question -> question.field().id().equals(field))
-            ? FormAnswers.ANSWER + field
-            : field.equals("answer") && options().size() > 1
-                ? OPTION
-                : field.equals(MANAGER) || field.equals(REASON) ? field : "");
+  FieldError toError(Reason reason) {
+    return FieldError.of(reason, controlFor(reason.field().orElse("")));
+  }
+
+  private String controlFor(String field) {
+    if (view.askedQuestions().stream().anyMatch(question -> question.field().id().equals(field))) {
+      return FormAnswers.ANSWER + field;
+    }
+    if (field.equals("answer") && options().size() > 1) {
+      return OPTION;
+    }
+    return field.equals(MANAGER.name()) || field.equals(REASON) ? field : "";
   }
 
   /**

@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DefaultReturnQuestion;
@@ -25,7 +24,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
@@ -36,49 +34,71 @@ import org.candour.web.reviews.documents.StepDocuments;
 /**
  * View model of the page on which an agency writes its return.
  *
- * @param task the name of the task; empty if it is a return
- * @param unanswered the blank questions to confirm before sending; empty until Send is pressed
- * @param who the name and date of birth of the person that the request is about
- * @param readers who will be able to read the return
- * @param due the deadlines as text; lateness is stated but blocks nothing
- * @param message the business unit's covering message; empty if there is none
- * @param colleagues the URL for giving colleagues access; empty if the user may not
- * @param nilReturns the answers that need no details
- * @param options the options to choose from when sending; empty if there is only one
- * @param chronology the requested chronology and its progress; empty if none is requested
  * @param approval the manager approval needed before sending
- * @param saved who last saved it, and when; empty until it is saved
  * @param files the agency's attachments
  * @param sent what was sent; empty until then
  * @param withdrawable whether it can still be withdrawn
  */
 public record ReturnPage(
-    String reference,
-    String task,
-    List<String> unanswered,
-    String who,
-    List<String> readers,
-    String agency,
-    List<String> due,
-    String message,
-    String action,
-    String back,
-    String colleagues,
-    String history,
-    List<Pick> nilReturns,
-    List<Pick> options,
-    List<Section> sections,
-    List<ChronologyLine> chronology,
-    String chronologySeen,
+    Request request,
+    Links links,
+    Draft draft,
     ManagerApprovalPanel approval,
-    String shown,
-    String saved,
     List<FileLine> files,
     StepDocuments documents,
     String sent,
-    boolean withdrawable,
-    String key,
-    ErrorSummary errors) {
+    boolean withdrawable) {
+
+  /**
+   * What the agency has been asked for.
+   *
+   * @param task the name of the task; empty if it is a return
+   * @param subject the name and date of birth of the person that the request is about
+   * @param readers who will be able to read the return
+   * @param due the deadlines as text; lateness is stated but blocks nothing
+   * @param message the business unit's covering message; empty if there is none
+   */
+  public record Request(
+      String reference,
+      String task,
+      String subject,
+      List<String> readers,
+      String agency,
+      List<String> due,
+      String message) {}
+
+  /**
+   * Where the page leads.
+   *
+   * @param colleagues the URL for giving colleagues access; empty if the user may not
+   */
+  public record Links(String action, String back, String colleagues, String history) {}
+
+  /**
+   * The questions, with the answers so far.
+   *
+   * @param unanswered the blank questions to confirm before sending; empty until Send is pressed
+   * @param nilReturns the answers that need no details
+   * @param options the options to choose from when sending; empty if there is only one
+   * @param chronology the requested chronology and its progress; empty if none is requested
+   * @param saved who last saved it, and when; empty until it is saved
+   */
+  public record Draft(
+      List<String> unanswered,
+      List<Option> nilReturns,
+      List<Pick> options,
+      List<Section> sections,
+      List<ChronologyLine> chronology,
+      String chronologySeen,
+      String shown,
+      String saved) {
+
+    /** Returns whether any question is shown under this option. */
+    public boolean hasQuestionsFor(String option) {
+      return sections.stream().anyMatch(section -> section.option().equals(option))
+          || chronology.stream().anyMatch(line -> line.option().equals(option));
+    }
+  }
 
   /**
    * A group of questions.
@@ -111,61 +131,64 @@ public record ReturnPage(
       FormData formData,
       List<FieldError> errors,
       Instant now) {
-    ReturnForm form = new ReturnForm(view, formData);
-    String address = CaseHeader.url(view.inCase().caller(), view.at().reference());
+    ReturnLocator locator = view.at();
+    String address = CaseHeader.url(view.inCase().caller(), locator.reference());
+    String colleagues = view.inCase().accessManagement().canManage() ? address + "/access" : "";
     return new ReturnPage(
+        request(view, now),
+        new Links(url(view), address, colleagues, address + "/history"),
+        draft(new ReturnForm(view, formData), errors),
+        ManagerApprovalPanel.of(view),
+        files.stream().map(file -> fileLine(view, file, address)).toList(),
+        StepDocuments.of(
+            view.inCase(),
+            locator.review(),
+            locator.step(),
+            List.of(locator.agency()),
+            url(view),
+            errors),
+        view.sent().map(sent -> sent(view, sent)).orElse(""),
+        view.canWithdraw());
+  }
+
+  private static Request request(ReturnView view, Instant now) {
+    return new Request(
         view.inCase().reference(),
         view.isReturn() ? "" : view.duty().taskName(),
-        formData.is("do", "send") && errors.isEmpty() ? form.blankExpectedQuestions() : List.of(),
         CaseSubject.of(view.inCase().assessment().facts()).displayText(),
         view.readers(),
         view.agencyName(),
         dueDates(view.status().due(), now),
-        view.text().orElse(""),
-        url(view),
-        address,
-        view.inCase().accessManagement().canManage() ? address + "/access" : "",
-        address + "/history",
-        view.duty().answers().stream()
-            .filter(form::isNilReturn)
-            .map(o -> new Pick(o.id(), o.label(), false))
-            .toList(),
-        form.options().size() < 2
-            ? List.of()
-            : form.options().stream()
-                .map(o -> new Pick(o.id(), o.label(), form.option().equals(Optional.of(o.id()))))
-                .toList(),
+        view.text().orElse(""));
+  }
+
+  private static Draft draft(ReturnForm form, List<FieldError> errors) {
+    ReturnView view = form.view();
+    boolean sending = form.formData().is("do", "send") && errors.isEmpty();
+    return new Draft(
+        sending ? form.blankExpectedQuestions() : List.of(),
+        view.duty().answers().stream().filter(form::isNilReturn).toList(),
+        options(form),
         sections(form, errors),
-        DraftChronology.of(view)
-            .map(draftChronology -> chronology(draftChronology, form, errors))
-            .stream()
-            .toList(),
+        DraftChronology.of(view).map(draft -> chronology(draft, form, errors)).stream().toList(),
         DraftChronology.seenVersion(view),
-        ManagerApprovalPanel.of(form),
-        form.revision().shown(),
-        saved(view),
-        files.stream()
-            .map(
-                file ->
-                    new FileLine(
-                        file.name(),
-                        file.state() == FileView.State.OPENS
-                            ? address + Urls.of("files", file.id())
-                            : "",
-                        file.by(),
-                        withdrawUrl(view, file, address)))
-            .toList(),
-        StepDocuments.of(
-            view.inCase(),
-            view.at().review(),
-            view.at().step(),
-            List.of(view.at().agency()),
-            url(view),
-            errors),
-        view.sent().map(sent -> sent(view, sent)).orElse(""),
-        view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        form.merge().shown(),
+        saved(view));
+  }
+
+  private static List<Pick> options(ReturnForm form) {
+    if (form.options().size() < 2) {
+      return List.of();
+    }
+    String selected = form.option().orElse("");
+    return form.options().stream()
+        .map(option -> new Pick(option.id(), option.label(), option.id().equals(selected)))
+        .toList();
+  }
+
+  private static FileLine fileLine(ReturnView view, FileView file, String address) {
+    String href = file.state() == FileView.State.OPENS ? address + Urls.of("files", file.id()) : "";
+    return new FileLine(file.name(), href, file.by(), withdrawUrl(view, file, address));
   }
 
   private static String withdrawUrl(ReturnView view, FileView file, String address) {
@@ -186,7 +209,7 @@ public record ReturnPage(
   }
 
   /** Returns the URL for attaching files to the return. */
-  static String files(ReturnView view) {
+  static String filesUrl(ReturnView view) {
     ReturnLocator locator = view.at();
     return CaseHeader.url(view.inCase().caller(), locator.reference())
         + "/files?to="
@@ -205,20 +228,13 @@ public record ReturnPage(
   }
 
   private static String due(StepDeadline due, Instant now) {
-    return due.day()
-        .map(LondonTime::format)
-        .map(
-            day ->
-                due.late(now)
-                    .map(
-                        late ->
-                            "It was due on "
-                                + day
-                                + " and is "
-                                + late
-                                + " overdue. Please send it now.")
-                    .orElse("Due by " + day + "."))
-        .orElse("No due date has been set. Please send it as soon as you can.");
+    if (due.day().isEmpty()) {
+      return "No due date has been set. Please send it as soon as you can.";
+    }
+    String day = LondonTime.format(due.day().get());
+    return due.late(now)
+        .map(late -> "It was due on " + day + " and is " + late + " overdue. Please send it now.")
+        .orElse("Due by " + day + ".");
   }
 
   private static String saved(ReturnView view) {
@@ -244,20 +260,21 @@ public record ReturnPage(
 
   /** Groups the questions by option, starting with those that apply to all options. */
   private static List<Section> sections(ReturnForm form, List<FieldError> errors) {
-    FormData shown = form.revision().forRedisplay();
-    Map<Set<String>, List<Question>> by = new LinkedHashMap<>();
-    by.put(Set.of(), new ArrayList<>());
+    FormData shown = form.merge().forRedisplay();
+    Map<Set<String>, List<Question>> byOption = new LinkedHashMap<>();
+    byOption.put(Set.of(), new ArrayList<>());
     for (PathwayQuestion question : form.view().questions()) {
       if (!form.fields().contains(question.field())) {
         continue;
       }
       Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
-      by.computeIfAbsent(only, none -> new ArrayList<>())
+      byOption
+          .computeIfAbsent(only, none -> new ArrayList<>())
           .add(
               question(question, form.view().isReturn(), shown, errors)
                   .titled(entryTitles(question, form.view())));
     }
-    return by.entrySet().stream()
+    return byOption.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
         .map(
             group ->
@@ -272,17 +289,19 @@ public record ReturnPage(
    * Returns the text of each entry that a repeating question answers, such as an audit's questions.
    */
   private static List<String> entryTitles(PathwayQuestion question, ReturnView view) {
-    return question.each().stream()
-        .flatMap(
-            fact ->
-                view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows
-                    ? rows.rows().stream()
-                        .map(
-                            row ->
-                                row.size() == 1
-                                    ? row.values().iterator().next().displayText()
-                                    : fact.displayText(row))
-                    : Stream.<String>empty())
+    if (question.each().isEmpty()) {
+      return List.of();
+    }
+    Field fact = question.each().get();
+    if (!(view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows)) {
+      return List.of();
+    }
+    return rows.rows().stream()
+        .map(
+            row ->
+                row.size() == 1
+                    ? row.values().iterator().next().displayText()
+                    : fact.displayText(row))
         .toList();
   }
 
@@ -321,12 +340,6 @@ public record ReturnPage(
   private static String soleOption(Set<String> only, ReturnForm form) {
     List<String> options = form.options().stream().map(Option::id).filter(only::contains).toList();
     return form.options().size() > 1 && options.size() == 1 ? options.get(0) : "";
-  }
-
-  /** Returns whether any question is shown under this option. */
-  public boolean hasQuestionsFor(String option) {
-    return sections.stream().anyMatch(section -> section.option().equals(option))
-        || chronology.stream().anyMatch(line -> line.option().equals(option));
   }
 
   private static String heading(Set<String> only, List<Option> options) {

@@ -14,8 +14,7 @@ public record ReturnsPage(
     List<RequestConfirmation> confirmation,
     List<Section> sections,
     boolean mailMissing,
-    String accessUrl,
-    String key) {
+    String accessUrl) {
 
   /**
    * A step that agencies answer.

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -55,19 +54,14 @@ public record ReturnsPageBuilder(
         CaseHeader.of(view, ReturnUrls.TAB),
         confirmation.stream().toList(),
         sections,
-        manages() && !mailServer,
-        view.accessManagement().canManage() ? caseUrl() + "/access" : "",
-        UUID.randomUUID().toString());
+        view.caller().canChangeCases() && !mailServer,
+        view.accessManagement().canManage() ? caseUrl() + "/access" : "");
   }
 
   private static boolean hasBegun(StepStatus step) {
     return step.state() == StepStatus.State.OPEN
         || !step.byAgency().isEmpty()
         || (step.overtaken() && !step.agencies().isEmpty());
-  }
-
-  private boolean manages() {
-    return view.caller().inBusinessUnit() && !view.caller().closed();
   }
 
   private LocalDate today() {
@@ -89,7 +83,9 @@ public record ReturnsPageBuilder(
             .toList();
     long received = rows.stream().filter(row -> row.status().isAnswered()).count();
     boolean canAsk =
-        manages() && review.closed().isEmpty() && step.state() != StepStatus.State.NOT_ASKED;
+        view.caller().canChangeCases()
+            && review.closed().isEmpty()
+            && step.state() != StepStatus.State.NOT_ASKED;
     boolean several = rows.stream().filter(row -> !row.chase().isEmpty()).count() > 1;
     return new ReturnsPage.Section(
         step.step().id(),
@@ -137,7 +133,7 @@ public record ReturnsPageBuilder(
           case WAITS -> ReturnRow.Status.NOT_SENT;
           default -> ReturnRow.Status.NOT_NEEDED;
         };
-    boolean chaseable = manages() && step.state() == StepStatus.State.OPEN;
+    boolean chaseable = view.caller().canChangeCases() && step.state() == StepStatus.State.OPEN;
     boolean needsContact = needsContact(people, mailServer);
     return new ReturnRow(
         agency,
@@ -173,7 +169,7 @@ public record ReturnsPageBuilder(
     if (all.size() > shown.size()) {
       shown.add("and " + (all.size() - shown.size()) + " more");
     }
-    if (all.isEmpty() && view.caller().inBusinessUnit()) {
+    if (all.isEmpty() && view.caller().canManageCases()) {
       shown.add("No contact");
     }
     people

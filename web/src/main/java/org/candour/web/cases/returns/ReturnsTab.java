@@ -29,14 +29,14 @@ public class ReturnsTab {
 
   Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {
     TenantUser user = view.caller().user();
-    boolean businessUnit = view.caller().inBusinessUnit();
+    boolean manages = view.caller().canManageCases();
     return PageResponses.show(
         "returns/returns.vm",
         CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
         new ReturnsPageBuilder(
                 view,
-                businessUnit ? returnRequestService.respondents(user, view.reference()) : Map.of(),
-                businessUnit ? returnService.lastEmailed(user, view.reference()) : Map.of(),
+                manages ? returnRequestService.respondents(user, view.reference()) : Map.of(),
+                manages ? returnService.lastEmailed(user, view.reference()) : Map.of(),
                 sendsEmail(view.caller()))
             .build(confirmation));
   }

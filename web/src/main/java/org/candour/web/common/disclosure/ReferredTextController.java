@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DisclosureCommand;
 import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.disclosure.ReferredTextService;
@@ -21,12 +20,10 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +37,7 @@ public class ReferredTextController extends AbstractController {
   @Inject ReferredTextService referredTextService;
 
   /** View model of the list. */
-  public record ListPage(String base, List<ReferredText> texts, ErrorSummary errors) {
+  public record ListPage(String base, List<ReferredText> texts) {
     public String day(ReferredText text) {
       return LondonTime.format(text.day());
     }
@@ -72,38 +69,30 @@ public class ReferredTextController extends AbstractController {
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
-    return show(200, caller(), List.of(), done);
+    return flow(caller(), FlashMessage.textFor(done)).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response confirm(FormData form) {
-    Caller caller = caller();
-    return OutcomePage.of(
-        referredTextService.confirm(
-            caller.user(),
-            new DisclosureCommand.ConfirmMatches(form.text("item"), form.text("reason")),
-            CommandOptions.now()),
-        id ->
-            PageResponses.redirectTo(
-                Urls.of("p", partnership, "text-to-check"), FlashMessage.RECORDED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                reasons.stream().map(reason -> FieldError.of(reason, "")).toList(),
-                null));
+  public Response confirm(FormData data) {
+    DisclosureCommand.ConfirmMatches command =
+        new DisclosureCommand.ConfirmMatches(data.text("item"), data.text("reason"));
+    return flow(caller(), "")
+        .submit(
+            data,
+            options -> referredTextService.confirm(user(), command, options),
+            Urls.of("p", partnership, "text-to-check"),
+            FlashMessage.RECORDED);
   }
 
-  private Response show(int status, Caller caller, List<FieldError> errors, @Nullable String done) {
-    List<ReferredText> texts =
-        referredTextService.list(caller.user()).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
-        "disclosure/list.vm",
-        Page.of(caller, MenuSection.WORK, TITLE)
-            .withBanner(FlashMessage.textFor(done))
-            .failing(!errors.isEmpty()),
-        new ListPage(Urls.of("p", partnership), texts, ErrorSummary.of(errors)));
+  private FormFlow flow(Caller caller, String banner) {
+    Page layout = Page.of(caller, MenuSection.WORK, TITLE).withBanner(banner);
+    return FormFlow.of(form -> new FormPage("disclosure/list.vm", layout, listPage()));
+  }
+
+  private ListPage listPage() {
+    return new ListPage(
+        Urls.of("p", partnership),
+        referredTextService.list(user()).orElseThrow(NotFoundException::new));
   }
 }

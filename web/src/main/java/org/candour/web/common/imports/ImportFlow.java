@@ -3,8 +3,8 @@ package org.candour.web.common.imports;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
@@ -12,24 +12,21 @@ import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.UnreadableTableException;
+import org.candour.web.common.Page;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
-/**
- * The steps of an import: upload, preview as often as the user changes the choices, then save.
- *
- * @param show renders {@link #TEMPLATE} with a status
- */
-public record ImportFlow(
-    TableImport importer,
-    ImportPage.Wording wording,
-    BiFunction<Integer, ImportPage, Response> show) {
-  public static final String TEMPLATE = "imports/import.vm";
+/** The steps of an import: upload, preview as often as the user changes the choices, then save. */
+public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page layout) {
+  private static final String TEMPLATE = "imports/import.vm";
+  private static final FieldError PREVIEW_CHANGED =
+      FieldError.input("", "The preview has changed since you saw it. Check it, then save.");
 
   public Response start() {
-    return respond(ImportPage.upload(wording, List.of()));
+    return uploadFlow().show();
   }
 
   /** Handles both the upload form and the preview's form. */
@@ -37,27 +34,23 @@ public record ImportFlow(
       FormData data, Optional<UploadedFormFile> upload, Function<ImportResult, Response> onSaved) {
     ImportForm form = new ImportForm(data);
     if (!form.hasTables()) {
-      return upload.isPresent() ? read(upload.get()) : refuse("Select a file");
+      return upload.isPresent() ? read(upload.get()) : rejectFile("Select a file");
     }
     TableFile file = form.tables();
     ImportChoices choices = form.choices();
     ImportPreview<?> preview = importer.preview(file, choices);
-    Function<List<FieldError>, Response> again =
-        errors -> respond(ImportPage.preview(wording, form.fileName(), file, preview, errors));
+    FormFlow flow = previewFlow(form.fileName(), file, preview);
     if (!form.confirms()) {
-      return again.apply(List.of());
+      return show(flow, preview);
     }
-    List<FieldError> changed =
-        List.of(
-            FieldError.input("", "The preview has changed since you saw it. Check it, then save."));
+    List<FieldError> changed = withProblems(Stream.of(PREVIEW_CHANGED), preview);
     if (!form.showed(preview)) {
-      return again.apply(changed);
+      return flow.reject(data, changed);
     }
-    return OutcomePage.of(
-        importer.confirm(file, choices),
-        result -> result.saved() ? onSaved.apply(result) : again.apply(changed),
-        (status, reasons) ->
-            again.apply(reasons.stream().map(reason -> FieldError.of(reason, "")).toList()));
+    return flow.submit(
+        data,
+        options -> importer.confirm(file, choices),
+        result -> result.saved() ? onSaved.apply(result) : flow.reject(data, changed));
   }
 
   private Response read(UploadedFormFile upload) {
@@ -66,19 +59,43 @@ public record ImportFlow(
         throw ImportSource.tooLarge();
       }
       TableFile file = ImportSource.read(importer.user().partnership(), upload.content().array());
-      return respond(
-          ImportPage.preview(
-              wording, upload.name(), file, importer.preview(file, ImportChoices.NONE), List.of()));
+      ImportPreview<?> preview = importer.preview(file, ImportChoices.NONE);
+      return show(previewFlow(upload.name(), file, preview), preview);
     } catch (UnreadableTableException unreadable) {
-      return refuse(unreadable.problem() + " " + unreadable.remedy());
+      return rejectFile(unreadable.problem() + " " + unreadable.remedy());
     }
   }
 
-  private Response refuse(String message) {
-    return respond(ImportPage.upload(wording, List.of(FieldError.input("file", message))));
+  private Response rejectFile(String message) {
+    return uploadFlow().reject(FormData.empty(), List.of(FieldError.input("file", message)));
   }
 
-  private Response respond(ImportPage page) {
-    return show.apply(page.errors().isEmpty() ? 200 : 422, page);
+  private FormFlow uploadFlow() {
+    return FormFlow.of(form -> new FormPage(TEMPLATE, layout, new ImportPage(wording, List.of())));
+  }
+
+  private FormFlow previewFlow(String fileName, TableFile file, ImportPreview<?> preview) {
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    TEMPLATE, layout, ImportPage.preview(wording, fileName, file, preview)))
+        .refusals(
+            reasons ->
+                withProblems(reasons.stream().map(reason -> FieldError.of(reason, "")), preview));
+  }
+
+  private static Response show(FormFlow flow, ImportPreview<?> preview) {
+    return preview.problems().isEmpty()
+        ? flow.show()
+        : flow.reject(FormData.empty(), withProblems(Stream.empty(), preview));
+  }
+
+  /** Adds what is wrong with the choice of sheets and columns. */
+  private static List<FieldError> withProblems(
+      Stream<FieldError> errors, ImportPreview<?> preview) {
+    return Stream.concat(
+            errors,
+            preview.problems().stream().map(problem -> FieldError.input("choices", problem)))
+        .toList();
   }
 }

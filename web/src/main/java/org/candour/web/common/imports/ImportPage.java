@@ -11,15 +11,16 @@ import org.candour.application.common.imports.ImportPreview.ColumnMatch;
 import org.candour.application.common.imports.ImportPreview.SheetMatch;
 import org.candour.application.common.imports.ImportPreview.Taken;
 import org.candour.document.table.TableFile;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.domain.form.Option;
+import org.candour.domain.rule.Plural;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of an import: the upload form and, once a file is read, its preview.
  *
  * @param previews the preview, if there is one
  */
-public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary errors) {
+public record ImportPage(Wording wording, List<Preview> previews) {
   private static final int SHOWN_ROWS = 20;
 
   /**
@@ -52,7 +53,7 @@ public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary e
       RowReport guesses) {
 
     public String count(int rows) {
-      return String.format(Locale.UK, "%,d %s", rows, rows == 1 ? "row" : "rows");
+      return String.format(Locale.UK, "%,d %s", rows, Plural.choose(rows, "row", "rows"));
     }
 
     public List<List<String>> firstRows() {
@@ -89,6 +90,28 @@ public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary e
               : ", “" + column.heading() + "”");
     }
 
+    /** Returns the rows that could hold a sheet's headings. */
+    public List<Question.Pick> headingRows(SheetMatch sheet) {
+      List<Question.Pick> rows = new ArrayList<>();
+      rows.add(new Question.Pick("0", "No row", false));
+      for (int row : sheet.firstRows()) {
+        rows.add(new Question.Pick(Integer.toString(row), "Row " + row, row == sheet.headingRow()));
+      }
+      return rows;
+    }
+
+    /** Returns what a column can be imported as. */
+    public List<Option> targets() {
+      return result.columns().stream()
+          .map(column -> new Option(column.id(), column.label()))
+          .toList();
+    }
+
+    /** Returns what the texts of a column can be matched to. */
+    public List<Option> values(ImportColumn column) {
+      return column.values().stream().map(value -> new Option(value.id(), value.label())).toList();
+    }
+
     public ImportColumn column(String id) {
       return result.columns().stream()
           .filter(column -> column.id().equals(id))
@@ -97,19 +120,10 @@ public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary e
     }
   }
 
-  static ImportPage upload(Wording wording, List<FieldError> errors) {
-    return new ImportPage(wording, List.of(), ErrorSummary.of(errors));
-  }
-
   static ImportPage preview(
-      Wording wording,
-      String fileName,
-      TableFile file,
-      ImportPreview<?> result,
-      List<FieldError> errors) {
+      Wording wording, String fileName, TableFile file, ImportPreview<?> result) {
     boolean nameSheets = result.sheets().size() > 1;
-    List<FieldError> all = new ArrayList<>(errors);
-    result.problems().forEach(problem -> all.add(FieldError.input("choices", problem)));
+
     return new ImportPage(
         wording,
         List.of(
@@ -119,7 +133,6 @@ public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary e
                 ImportForm.fingerprint(result),
                 result,
                 RowReport.of(result.leftOut(), nameSheets),
-                RowReport.of(result.guesses(), nameSheets))),
-        ErrorSummary.of(all));
+                RowReport.of(result.guesses(), nameSheets))));
   }
 }

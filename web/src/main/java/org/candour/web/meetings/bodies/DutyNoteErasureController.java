@@ -46,11 +46,6 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
   }
 
   @Override
-  protected Caller caller(Caller caller) {
-    return caller;
-  }
-
-  @Override
   protected ErasureScope scope() {
     return new ErasureScope.Partnership();
   }
@@ -76,11 +71,10 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
             .filter(e -> EntryErasurePolicy.canErase(caller, e))
             .findFirst()
             .orElseThrow(NotFoundException::new);
-    return new ErasureForm(
-        erasureContext(view, recurringDuty, entry, caller), answers(entry), formData);
+    return new ErasureForm(subject(view, recurringDuty, entry, caller), answers(entry), formData);
   }
 
-  private static Subject erasureContext(
+  private static Subject subject(
       BodyView view, RecurringDuty duty, JournalEntry entry, Caller caller) {
     return new Subject(
         BodyPage.name(view),

@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
@@ -52,11 +51,6 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
         .view(user(), body, meeting, Optional.of(version))
         .filter(MinutesView::erases)
         .orElseThrow(NotFoundException::new);
-  }
-
-  @Override
-  protected Caller caller(MinutesView view) {
-    return view.caller();
   }
 
   @Override

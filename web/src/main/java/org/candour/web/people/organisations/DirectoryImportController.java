@@ -17,6 +17,7 @@ import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.organisations.OrganisationService;
+import org.candour.domain.rule.Plural;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
@@ -65,7 +66,8 @@ public class DirectoryImportController extends AbstractController {
         "organisations/imported.vm",
         page(caller)
             .withBanner(
-                String.format(Locale.UK, "%,d %s imported.", rows, rows == 1 ? "row" : "rows")),
+                String.format(
+                    Locale.UK, "%,d %s imported.", rows, Plural.choose(rows, "row", "rows"))),
         new ImportedPage(
             result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
             OrganisationsController.url(caller)));
@@ -87,9 +89,7 @@ public class DirectoryImportController extends AbstractController {
             "Save organisations",
             directory + "/import",
             directory),
-        (status, view) ->
-            PageResponses.show(
-                status, ImportFlow.TEMPLATE, page(caller).failing(status != 200), view));
+        page(caller));
   }
 
   private static Page page(Caller caller) {

@@ -3,13 +3,13 @@ package org.candour.web.records.erasure;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.Caller;
+import org.candour.application.records.erasure.ErasureImpact;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.http.MaxBodySize;
@@ -17,12 +17,10 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.records.erasure.ErasureForm.NextPage;
 
 /**
  * Base controller for permanently erasing answers of one journal entry. The user chooses the
@@ -45,31 +43,33 @@ public abstract class AbstractErasureController<V> extends AbstractController {
   public Response send(FormData formData) {
     V view = open();
     ErasureForm form = buildForm(view, formData);
-    Optional<NextPage> next = form.next();
-    if (next.isPresent()) {
-      return show(next.get(), view, form);
-    }
-    return OutcomePage.of(
-        erase(view, form.command(), CommandOptionFields.options(formData)),
-        done -> PageResponses.redirectTo(returnUrl(view, form), FlashMessage.ERASED),
-        (status, reasons) -> {
-          V current = afterRefusal(view);
-          return show(NextPage.refused(status, reasons), current, buildForm(current, formData));
-        });
+    return form.choice(layout(view))
+        .preview(data -> checkPage(view, form))
+        .ifValid(formData, () -> confirm(view, form));
   }
 
-  Response show(NextPage next, V view, ErasureForm form) {
-    return PageResponses.show(
-        next.status(),
-        next.template(),
-        layout(view).failing(!next.errors().isEmpty()),
-        form.page(next, command -> erasureService.preview(caller(view).user(), scope(), command)));
+  private Response confirm(V view, ErasureForm form) {
+    return form.confirmation(() -> checkPage(view, form))
+        .reloading(() -> choice(afterRefusal(view)))
+        .submit(
+            form.submitted(),
+            options -> erase(view, form.command(), options),
+            returnUrl(view, form),
+            FlashMessage.ERASED);
+  }
+
+  private FormFlow choice(V view) {
+    return buildForm(view, FormData.empty()).choice(layout(view));
+  }
+
+  private FormPage checkPage(V view, ErasureForm form) {
+    ErasureImpact impact =
+        erasureService.preview(user(), scope(), form.command()).orElseThrow(NotFoundException::new);
+    return form.checkPage(layout(view), impact);
   }
 
   /** Loads the record, or responds with 404 if the user may not see it. */
   protected abstract V open();
-
-  protected abstract Caller caller(V view);
 
   protected abstract ErasureScope scope();
 
@@ -82,7 +82,7 @@ public abstract class AbstractErasureController<V> extends AbstractController {
 
   /** Returns the response to a GET request; by default, the empty form. */
   protected Response firstPage(V view) {
-    return show(NextPage.first(), view, buildForm(view, FormData.empty()));
+    return choice(view).show();
   }
 
   /** Returns where the user goes after the erasure; by default, the form's back link. */

@@ -23,9 +23,7 @@ public abstract class AbstractStoredDataController extends AbstractController {
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @QueryParam("entry") @Nullable String entry) {
-    return entry != null && entry.matches("\\d{1,9}")
-        ? form().showEntry(Long.parseLong(entry))
-        : form().show(done);
+    return form().show(entry, done);
   }
 
   @POST

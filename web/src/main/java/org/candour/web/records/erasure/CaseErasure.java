@@ -33,11 +33,11 @@ record CaseErasure(CaseView view, Caller caller) {
     return view.history().stream()
         .filter(e -> e.sequence() == sequence)
         .filter(e -> EntryErasurePolicy.canErase(caller, e))
-        .map(e -> new ErasureForm(erasureContext(e), all(e), formData))
+        .map(e -> new ErasureForm(subject(e), all(e), formData))
         .findFirst();
   }
 
-  private ErasureForm.Subject erasureContext(JournalEntry entry) {
+  private ErasureForm.Subject subject(JournalEntry entry) {
     String base = CaseHeader.url(caller, view.reference());
     return new ErasureForm.Subject(
         CaseHeader.name(view),
@@ -52,18 +52,18 @@ record CaseErasure(CaseView view, Caller caller) {
         view.tag());
   }
 
-  private Stream<Answer> answers(JournalEntry of) {
-    return view.formatter().fields(of).stream()
-        .filter(f -> EntryErasurePolicy.isErasable(of.event().answers().get(f.id())))
-        .filter(f -> !f.id().equals(AttachedFile.HASH)) // The hash is erased with its file.
+  private Stream<Answer> answers(JournalEntry entry) {
+    return view.formatter().fields(entry).stream()
+        .filter(field -> EntryErasurePolicy.isErasable(entry.event().answers().get(field.id())))
+        .filter(field -> !field.id().equals(AttachedFile.HASH)) // The hash is erased with its file.
         .map(
-            f ->
+            field ->
                 new Answer(
-                    of.sequence(),
-                    f.id(),
-                    f.label(),
+                    entry.sequence(),
+                    field.id(),
+                    field.label(),
                     AnswerLine.format(
-                        f, of.event().answers().getOrDefault(f.id(), new Value.Nil()))));
+                        field, entry.event().answers().getOrDefault(field.id(), new Value.Nil()))));
   }
 
   private List<Answer> all(JournalEntry entry) {

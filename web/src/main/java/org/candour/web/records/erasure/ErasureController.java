@@ -12,12 +12,10 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
-import org.candour.web.records.erasure.ErasureForm.NextPage;
 
 /**
  * Permanently erases answers of one case entry, after the user has chosen them, given a reason and
@@ -35,11 +33,6 @@ public class ErasureController extends AbstractErasureController<CaseView> {
   @Override
   protected CaseView open() {
     return openCase();
-  }
-
-  @Override
-  protected Caller caller(CaseView view) {
-    return view.caller();
   }
 
   @Override
@@ -69,9 +62,11 @@ public class ErasureController extends AbstractErasureController<CaseView> {
   protected Response firstPage(CaseView view) {
     return new CaseErasure(view, view.caller())
         .form(sequence, FormData.empty())
-        .map(form -> show(NextPage.first(), view, form))
+        .map(form -> form.choice(layout(view)).show())
         .orElseGet(
-            () -> new StoredDataForm(erasureService, view.caller(), scope()).showEntry(sequence));
+            () ->
+                new StoredDataForm(erasureService, view.caller(), scope())
+                    .show(Long.toString(sequence), null));
   }
 
   /** Reloads the case, so that the form carries its current version. */

@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureImpact;
+import org.candour.domain.rule.Plural;
 
 /** Describes the side effects of an erasure for its confirmation page, one sentence for each. */
 public record ImpactSummary(List<String> lost, List<String> kept) {
@@ -71,7 +72,7 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
   private static void add(
       List<String> lines, int count, String singular, String plural, String sentence) {
     if (count > 0) {
-      lines.add(sentence.replace("%s", count + " " + (count == 1 ? singular : plural)));
+      lines.add(sentence.replace("%s", Plural.count(count, singular, plural)));
     }
   }
 }

@@ -6,8 +6,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.Casework;
+import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.records.retention.RetentionService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Base controller for the retention page of a record that the URL path identifies. */
 @Controller
 public abstract class AbstractRetentionController extends AbstractController {
-  @Inject Casework casework;
+  @Inject RetentionService retentionService;
+  @Inject ErasureService erasureService;
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
@@ -33,7 +35,7 @@ public abstract class AbstractRetentionController extends AbstractController {
   }
 
   private RetentionPageHandler handler() {
-    return new RetentionPageHandler(casework, caller(), recordId());
+    return new RetentionPageHandler(retentionService, erasureService, caller(), recordId());
   }
 
   abstract RetainedRecordId recordId();

@@ -10,8 +10,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.Casework;
+import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.records.retention.RetentionService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
@@ -24,12 +25,14 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class PersonRetentionController extends AbstractController {
-  @Inject Casework casework;
+  @Inject RetentionService retentionService;
+  @Inject ErasureService erasureService;
 
   @GET
   public Response show(
-      @QueryParam("who") @DefaultValue("") String who, @QueryParam("done") @Nullable String done) {
-    return handler(who).show(done);
+      @QueryParam("who") @DefaultValue("") String person,
+      @QueryParam("done") @Nullable String done) {
+    return handler(person).show(done);
   }
 
   @POST
@@ -39,8 +42,11 @@ public class PersonRetentionController extends AbstractController {
     return handler(formData.text("who")).send(formData);
   }
 
-  private RetentionPageHandler handler(String who) {
+  private RetentionPageHandler handler(String person) {
     return new RetentionPageHandler(
-        casework, caller(), RetainedRecordId.Person.parse(who).orElseThrow(NotFoundException::new));
+        retentionService,
+        erasureService,
+        caller(),
+        RetainedRecordId.Person.parse(person).orElseThrow(NotFoundException::new));
   }
 }

@@ -49,8 +49,8 @@ public record RetentionListPage(
       String partnership = caller.user().partnership().value();
       if (row.of() instanceof RetainedRecordId.Person person) {
         String people = Urls.of("p", partnership, "people");
-        String who = "?who=" + Urls.encode(person.subject());
-        return of(row, people + "/person" + who, people + "/retention" + who);
+        String query = "?who=" + Urls.encode(person.subject());
+        return of(row, people + "/person" + query, people + "/retention" + query);
       }
       String home =
           row.of() instanceof RetainedRecordId.Meeting meeting

@@ -2,7 +2,6 @@ package org.candour.web.records.retention;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.retention.RetainedRecordId;
@@ -11,8 +10,6 @@ import org.candour.domain.rule.Plural;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.records.erasure.ImpactSummary;
 import org.candour.web.records.erasure.StoredDataForm;
 
@@ -27,7 +24,6 @@ import org.candour.web.records.erasure.StoredDataForm;
  * @param publicationHref where to decide about a publication that stops the erasure; may be empty
  * @param hidden links to erase the entries that the caller cannot read
  * @param refusals why it cannot be erased today
- * @param reason the reason as typed
  */
 public record RetentionPage(
     RetentionListPage.RecordRow summary,
@@ -40,27 +36,19 @@ public record RetentionPage(
     String storedData,
     String publicationHref,
     List<Link> hidden,
-    List<ReasonView> refusals,
-    String reason,
-    String key,
-    ErrorSummary errors) {
+    List<ReasonView> refusals) {
 
-  static RetentionPage of(
-      RetentionView view,
-      Caller caller,
-      List<Link> hidden,
-      String reason,
-      List<FieldError> errors) {
+  static RetentionPage of(RetentionView view, Caller caller, List<Link> hidden) {
     return new RetentionPage(
         RetentionListPage.RecordRow.of(view.row(), caller),
         kind(view.row().of()),
         view.row().of() instanceof RetainedRecordId.Person person ? person.subject() : "",
         view.hold().map(RetentionView.Hold::by).orElse(""),
         view.hold().map(RetentionView.Hold::reason).orElse(""),
-        counted(view.answers(), "personal answer")
+        Plural.count(view.answers(), "personal answer")
             + (view.row().of() instanceof RetainedRecordId.Person
                 ? ""
-                : " and " + counted(view.files(), "file")),
+                : " and " + Plural.count(view.files(), "file")),
         view.impact().map(ImpactSummary::of).orElse(ImpactSummary.NONE),
         StoredDataForm.url(caller, scope(view.row().of())),
         view.against().stream().anyMatch(refusal -> refusal.field().equals(Optional.of("releases")))
@@ -72,10 +60,7 @@ public record RetentionPage(
                 "publication")
             : "",
         hidden,
-        ReasonView.of(view.against()),
-        reason,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        ReasonView.of(view.against()));
   }
 
   private static ErasureScope scope(RetainedRecordId record) {
@@ -92,9 +77,5 @@ public record RetentionPage(
       return "person";
     }
     return recordId instanceof RetainedRecordId.Meeting ? "meeting" : "case";
-  }
-
-  private static String counted(int count, String what) {
-    return Plural.count(count, what);
   }
 }

@@ -3,12 +3,12 @@ package org.candour.web.records.retention;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.function.Function;
-import org.candour.application.Casework;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.records.retention.RetentionService;
 import org.candour.application.records.retention.RetentionView;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
@@ -16,112 +16,102 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormStage;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.records.erasure.ErasureControls;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the retention page of one record. A hold takes effect at once; an erasure needs
  * confirmation.
  */
-record RetentionPageHandler(Casework casework, Caller caller, RetainedRecordId of) {
-  private static final String REASON = "reason";
-  private static final String SURE = "sure";
+record RetentionPageHandler(
+    RetentionService retention, ErasureService erasure, Caller caller, RetainedRecordId recordId) {
+  private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
   Response show(@Nullable String done) {
-    return show(200, FormStage.FORM, FormData.empty(), List.of(), FlashMessage.textFor(done));
+    return holdFlow(FlashMessage.textFor(done)).show();
   }
 
-  Response send(FormData formData) {
-    return formData.is("do", "erase") ? erase(formData) : hold(formData);
+  Response send(FormData data) {
+    return data.is("do", "erase") ? erase(data) : hold(data);
   }
 
-  private Response hold(FormData formData) {
-    List<FieldError> errors = CommandOptionFields.checkLength(REASON, formData);
-    if (!errors.isEmpty() || !formData.is("stage", "send")) {
-      return show(errors.isEmpty() ? 200 : 422, FormStage.FORM, formData, errors, "");
+  private Response hold(FormData data) {
+    FormFlow flow = holdFlow("");
+    if (!data.is("stage", "send")) {
+      return flow.ifValid(data, () -> flow.show(data));
     }
-    boolean lifts = formData.is("do", "lift");
-    String reason = formData.text(REASON);
-    return execute(
-        lifts ? new RetentionCommand.LiftHold(reason) : new RetentionCommand.PlaceHold(reason),
-        formData,
+    boolean lifts = data.is("do", "lift");
+    String reason = REASON.find(data).orElse("");
+    RetentionCommand command =
+        lifts ? new RetentionCommand.LiftHold(reason) : new RetentionCommand.PlaceHold(reason);
+    FlashMessage message = lifts ? FlashMessage.HOLD_LIFTED : FlashMessage.HELD;
+    return flow.submit(
+        data,
+        options -> retention.execute(caller.user(), recordId, command, options),
         view ->
             PageResponses.redirectTo(
-                RetentionListPage.RecordRow.of(view.row(), caller).href(),
-                lifts ? FlashMessage.HOLD_LIFTED : FlashMessage.HELD));
+                RetentionListPage.RecordRow.of(view.row(), caller).href(), message));
   }
 
-  private Response erase(FormData formData) {
-    if (!formData.is("stage", "send")) {
-      return show(200, FormStage.CHECK, formData, List.of(), "");
+  private Response erase(FormData data) {
+    FormFlow flow =
+        FormFlow.of(form -> checkPage(load()))
+            .controls(ErasureControls.CONFIRMATION)
+            .reloading(() -> holdFlow(""));
+    if (!data.is("stage", "send")) {
+      return flow.show(data);
     }
-    if (!formData.is(SURE, "yes")) {
-      FieldError unsure =
-          FieldError.input(SURE, "Confirm that you understand this cannot be undone");
-      return show(422, FormStage.CHECK, formData, List.of(unsure), "");
+    return flow.submit(
+        data,
+        options ->
+            retention.execute(caller.user(), recordId, new RetentionCommand.EraseRecord(), options),
+        RetentionListPage.url(caller),
+        FlashMessage.RECORD_ERASED);
+  }
+
+  private FormFlow holdFlow(String banner) {
+    return FormFlow.of(form -> recordPage(load(), banner)).controls(REASON);
+  }
+
+  private RetentionView load() {
+    return retention.view(caller.user(), recordId).orElseThrow(NotFoundException::new);
+  }
+
+  private FormPage recordPage(RetentionView view, String banner) {
+    return new FormPage(
+        "retention/record.vm",
+        layout("Retention period").withBanner(banner),
+        RetentionPage.of(view, caller, hiddenEntries()));
+  }
+
+  /** The confirmation is offered only if the record can be erased. */
+  private FormPage checkPage(RetentionView view) {
+    if (!view.against().isEmpty()) {
+      return recordPage(view, "");
     }
-    return execute(
-        new RetentionCommand.EraseRecord(),
-        formData,
-        view ->
-            PageResponses.redirectTo(RetentionListPage.url(caller), FlashMessage.RECORD_ERASED));
+    return new FormPage(
+        "retention/check.vm",
+        layout("Permanently erase this record?"),
+        RetentionPage.of(view, caller, List.of()));
   }
 
-  private Response execute(
-      RetentionCommand command, FormData formData, Function<RetentionView, Response> done) {
-    return OutcomePage.of(
-        casework
-            .retention()
-            .execute(caller.user(), of, command, CommandOptionFields.options(formData)),
-        done,
-        (status, reasons) ->
-            show(
-                status,
-                FormStage.FORM,
-                formData,
-                reasons.stream()
-                    .map(
-                        reason ->
-                            FieldError.of(reason, reason.field().filter(REASON::equals).orElse("")))
-                    .toList(),
-                ""));
-  }
-
-  /** Shows the page. The confirmation is offered only if the record can be erased. */
-  private Response show(
-      int status, FormStage stage, FormData formData, List<FieldError> errors, String done) {
-    RetentionView view =
-        casework.retention().view(caller.user(), of).orElseThrow(NotFoundException::new);
-    boolean checks = stage == FormStage.CHECK && view.against().isEmpty();
-    return PageResponses.show(
-        status,
-        checks ? "retention/check.vm" : "retention/record.vm",
-        Page.of(
-                caller,
-                MenuSection.CASES,
-                checks ? "Permanently erase this record?" : "Retention period")
-            .withBreadcrumbs(Link.to(RetentionListPage.TITLE, RetentionListPage.url(caller)))
-            .failing(!errors.isEmpty())
-            .withBanner(done),
-        RetentionPage.of(
-            view, caller, checks ? List.of() : hiddenEntries(), formData.text(REASON), errors));
+  private Page layout(String title) {
+    return Page.of(caller, MenuSection.CASES, title)
+        .withBreadcrumbs(Link.to(RetentionListPage.TITLE, RetentionListPage.url(caller)));
   }
 
   /** The history of a case cannot link to entries that it does not show. */
   private List<Link> hiddenEntries() {
-    if (!(of instanceof RetainedRecordId.Case record)) {
+    if (!(recordId instanceof RetainedRecordId.Case record)) {
       return List.of();
     }
     String history =
         Urls.of("p", caller.user().partnership().value(), "cases", record.reference(), "history");
-    return casework
-        .erasure()
-        .list(caller.user(), new ErasureScope.Case(record.reference()))
-        .stream()
+    return erasure.list(caller.user(), new ErasureScope.Case(record.reference())).stream()
         .flatMap(data -> data.items().stream())
         .filter(item -> item.hidden() && item.sequence().isPresent())
         .map(

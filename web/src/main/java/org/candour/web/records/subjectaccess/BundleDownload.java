@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.files.AttachmentService;
@@ -34,30 +33,22 @@ public class BundleDownload extends AbstractController {
   /** Where a user lands who signed in again after sending the form: back at the start. */
   @GET
   public Response start() {
-    if (!subjectAccessService.isAllowed(caller().user())) {
-      throw new NotFoundException();
-    }
+    require(subjectAccessService.isAllowed(caller().user()));
     return PageResponses.redirectTo(Urls.of("p", partnership, "subject-access"));
   }
 
   /** The full bundle or the redacted copy, by the button that was pressed. */
   @POST
   @RateLimited(RateLimit.EXPORT)
-  public Response download(
-      MultivaluedMap<String, String> fields, @Context HttpServletRequest request) {
-    if (!CsrfCookie.ofThisService().isValid(request, fields.getFirst("csrf"))) {
+  public Response download(FormData data, @Context HttpServletRequest request) {
+    if (!CsrfCookie.ofThisService().isValid(request, data.verbatim("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }
     TenantUser user = caller().user();
-    if (!subjectAccessService.isAllowed(user)) {
-      throw new NotFoundException();
-    }
-    SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
+    require(subjectAccessService.isAllowed(user));
+    SubjectAccessForm form = new SubjectAccessForm(data);
     boolean full = form.fields().is("copy", "full");
-    if (!form.searchErrors().isEmpty()
-        || !form.selectionErrors().isEmpty()
-        || !form.redactionErrors().isEmpty()
-        || (!full && form.namesToRedact().isEmpty())) {
+    if (!form.isComplete() || (!full && form.namesToRedact().isEmpty())) {
       throw new BadRequestException();
     }
     return subjectAccessService

@@ -3,8 +3,6 @@ package org.candour.web.records.subjectaccess;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.records.subjectaccess.BundlePreview;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
 /** The files to leave out and the names to redact. */
@@ -14,15 +12,12 @@ public record ChoicesPage(
     List<Checkbox> files,
     List<String> omissions,
     List<Checkbox> names,
-    List<Checkbox> professionals,
-    String otherNames,
-    ErrorSummary errors) {
+    List<Checkbox> professionals) {
 
   /** One checkbox; the hint may be empty. */
   public record Checkbox(String value, String label, String hint, boolean picked) {}
 
-  static ChoicesPage of(
-      String action, SubjectAccessForm form, BundlePreview preview, List<FieldError> errors) {
+  static ChoicesPage of(String action, SubjectAccessForm form, BundlePreview preview) {
     FormData fields = form.fields();
     boolean reviewed = fields.is(SubjectAccessForm.REVIEWED, "yes");
     List<String> ticked = reviewed ? fields.all(SubjectAccessForm.REDACT) : preview.names();
@@ -37,9 +32,7 @@ public record ChoicesPage(
         preview.files().stream().map(file -> checkbox(file, fields)).toList(),
         preview.omissions(),
         checkboxes(preview.names(), ticked),
-        checkboxes(preview.professionals(), ticked),
-        fields.text(SubjectAccessForm.OTHER_NAMES),
-        ErrorSummary.of(errors));
+        checkboxes(preview.professionals(), ticked));
   }
 
   private static Checkbox checkbox(BundlePreview.FileLine file, FormData fields) {

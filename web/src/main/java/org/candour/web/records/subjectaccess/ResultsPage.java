@@ -9,9 +9,8 @@ import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.application.work.search.NotSearched;
 import org.candour.web.common.FormPager;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 
 /** One page of results, each with a choice of how much to include. */
 public record ResultsPage(
@@ -21,8 +20,7 @@ public record ResultsPage(
     FormPager pager,
     List<String> notSearched,
     String noteAuthors,
-    String agenciesWithDrafts,
-    ErrorSummary errors) {
+    String agenciesWithDrafts) {
 
   /**
    * One result.
@@ -30,13 +28,9 @@ public record ResultsPage(
    * @param field the name of its radio buttons
    */
   public record Row(
-      SubjectAccessResults.Result result, String href, String field, List<Choice> choices) {}
+      SubjectAccessResults.Result result, String href, String field, List<Question.Pick> choices) {}
 
-  /** One radio button. */
-  public record Choice(String value, String label, boolean picked) {}
-
-  static ResultsPage of(
-      String base, SubjectAccessForm form, SubjectAccessResults results, List<FieldError> errors) {
+  static ResultsPage of(String base, SubjectAccessForm form, SubjectAccessResults results) {
     List<Row> rows =
         results.results().rows().stream().map(result -> row(base, form, result)).toList();
     // A changed selection has other names to suggest, so those are reviewed again.
@@ -49,20 +43,20 @@ public record ResultsPage(
         FormPager.of(results.results()),
         NotSearched.BY_SUBJECT_ACCESS,
         String.join(", ", results.noteAuthors()),
-        String.join(", ", results.agenciesWithDrafts()),
-        ErrorSummary.of(errors));
+        String.join(", ", results.agenciesWithDrafts()));
   }
 
   private static Row row(String base, SubjectAccessForm form, SubjectAccessResults.Result result) {
     String field = SubjectAccessForm.INCLUDE + result.id().text();
     String chosen =
         form.fields().text(field).isEmpty() ? suggestion(result) : form.fields().text(field);
-    List<Choice> choices = new ArrayList<>();
+    List<Question.Pick> choices = new ArrayList<>();
     if (result.id().kind() != RecordId.Kind.MEETING) {
-      choices.add(new Choice("whole", "Whole record", chosen.equals("whole")));
+      choices.add(new Question.Pick("whole", "Whole record", chosen.equals("whole")));
     }
-    choices.add(new Choice("extracts", "Only passages that name them", chosen.equals("extracts")));
-    choices.add(new Choice("none", "Leave out", chosen.equals("none")));
+    choices.add(
+        new Question.Pick("extracts", "Only passages that name them", chosen.equals("extracts")));
+    choices.add(new Question.Pick("none", "Leave out", chosen.equals("none")));
     return new Row(result, base + path(result.id()), field, choices);
   }
 

@@ -7,9 +7,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.subjectaccess.BundlePreview;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
@@ -22,8 +20,9 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** The four steps of a subject access request: search, select, choose names, download. */
 @Path("p/{partnership}/subject-access")
@@ -32,77 +31,88 @@ import org.candour.web.common.form.FormData;
 public class SubjectAccessController extends AbstractController {
   @Inject SubjectAccessService subjectAccessService;
 
+  public record SearchView(String action) {}
+
   /** The empty search form. */
   @GET
   public Response start() {
-    return search(businessUnit(), new SubjectAccessForm(FormData.empty()), List.of());
+    return searchFlow(allowedCaller()).show();
   }
 
   /** The step that was asked for, or the first earlier one that has an error. */
   @POST
   @HasPreview
   @RateLimited(RateLimit.COMPARISON)
-  public Response step(MultivaluedMap<String, String> fields) {
-    Caller caller = businessUnit();
-    SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
-    String step = form.fields().text(SubjectAccessForm.STEP);
-    if (step.equals("search") || !form.searchErrors().isEmpty()) {
-      return search(caller, form, form.searchErrors());
-    }
-    if (!step.equals("choose") && !step.equals("download")) {
-      return results(caller, form, List.of());
-    }
-    if (!form.selectionErrors().isEmpty()) {
-      return results(caller, form, form.selectionErrors());
-    }
-    BundlePreview preview =
-        subjectAccessService
-            .preview(caller.user(), form.selection())
-            .orElseThrow(NotFoundException::new);
-    List<FieldError> errors = form.redactionErrors();
-    return step.equals("choose") || !errors.isEmpty()
-        ? show(
-            caller,
-            "choose",
-            "Choose files and names",
-            errors,
-            ChoicesPage.of(url(), form, preview, errors))
-        : show(
-            caller,
-            "download",
-            "Download the bundle",
-            errors,
-            DownloadPage.of(url(), form, preview));
+  public Response step(FormData data) {
+    Caller caller = allowedCaller();
+    SubjectAccessForm request = new SubjectAccessForm(data);
+    FormFlow flow =
+        searchFlow(caller).check(sent -> request.nameErrors()).controls(SubjectAccessForm.BORN);
+    return flow.ifValid(
+        data, () -> request.asksFor("search") ? flow.show(data) : selectRecords(caller, request));
   }
 
-  private Response search(Caller caller, SubjectAccessForm form, List<FieldError> errors) {
-    return show(
-        caller, "search", "Subject access request", errors, SearchPage.of(url(), form, errors));
+  private FormFlow searchFlow(Caller caller) {
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "subjectaccess/search.vm",
+                layout(caller, "Subject access request"),
+                new SearchView(url())));
   }
 
-  private Response results(Caller caller, SubjectAccessForm form, List<FieldError> errors) {
+  private Response selectRecords(Caller caller, SubjectAccessForm request) {
+    FormFlow flow =
+        FormFlow.of(form -> resultsPage(caller, request)).check(data -> request.selectionErrors());
+    return request.asksFor("choose") || request.asksFor("download")
+        ? flow.ifValid(request.fields(), () -> chooseNames(caller, request))
+        : flow.show(request.fields());
+  }
+
+  private FormPage resultsPage(Caller caller, SubjectAccessForm request) {
     SubjectAccessResults results =
         subjectAccessService
-            .search(caller.user(), form.query(), form.page())
+            .search(caller.user(), request.query(), request.page())
             .orElseThrow(NotFoundException::new);
-    ResultsPage page = ResultsPage.of(Urls.of("p", partnership), form, results, errors);
-    return show(caller, "results", "Select what to include", errors, page);
+    return new FormPage(
+        "subjectaccess/results.vm",
+        layout(caller, "Select what to include"),
+        ResultsPage.of(Urls.of("p", partnership), request, results));
   }
 
-  private Response show(
-      Caller caller, String template, String title, List<FieldError> errors, Object view) {
+  private Response chooseNames(Caller caller, SubjectAccessForm request) {
+    BundlePreview preview =
+        subjectAccessService
+            .preview(caller.user(), request.selection())
+            .orElseThrow(NotFoundException::new);
+    FormPage page =
+        new FormPage(
+            "subjectaccess/choose.vm",
+            layout(caller, "Choose files and names"),
+            ChoicesPage.of(url(), request, preview));
+    FormFlow flow = FormFlow.of(form -> page).check(data -> request.redactionErrors());
+    return flow.ifValid(
+        request.fields(),
+        () ->
+            request.asksFor("choose")
+                ? flow.show(request.fields())
+                : offerDownloads(caller, request, preview));
+  }
+
+  private Response offerDownloads(Caller caller, SubjectAccessForm request, BundlePreview preview) {
     return PageResponses.show(
-        errors.isEmpty() ? 200 : 422,
-        "subjectaccess/" + template + ".vm",
-        Page.of(caller, MenuSection.SUBJECT_ACCESS, title).failing(!errors.isEmpty()),
-        view);
+        "subjectaccess/download.vm",
+        layout(caller, "Download the bundle"),
+        DownloadPage.of(url(), request, preview));
   }
 
-  private Caller businessUnit() {
+  private static Page layout(Caller caller, String title) {
+    return Page.of(caller, MenuSection.SUBJECT_ACCESS, title);
+  }
+
+  private Caller allowedCaller() {
     Caller caller = caller();
-    if (!subjectAccessService.isAllowed(caller.user())) {
-      throw new NotFoundException();
-    }
+    require(subjectAccessService.isAllowed(caller.user()));
     return caller;
   }
 

@@ -1,6 +1,6 @@
 package org.candour.web.records.subjectaccess;
 
-import java.util.ArrayList;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +11,7 @@ import org.candour.application.records.subjectaccess.NameRedactor;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
-import org.candour.domain.time.EventTime;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
@@ -22,7 +21,7 @@ import org.candour.web.common.form.FormData;
  */
 record SubjectAccessForm(FormData fields) {
   static final String NAMES = "names";
-  static final String BORN = "born";
+  static final Control<LocalDate> BORN = Control.date("born", "Date of birth");
 
   /** Followed by a record's id; the value is a scope, or "none". */
   static final String INCLUDE = "include:";
@@ -39,14 +38,18 @@ record SubjectAccessForm(FormData fields) {
 
   static final String PAGE = "page";
 
-  List<FieldError> searchErrors() {
-    List<FieldError> errors = new ArrayList<>();
-    PersonQuery.problemWith(lines(NAMES))
-        .ifPresent(problem -> errors.add(FieldError.input(NAMES, problem)));
-    DateInput.read(BORN, fields)
-        .errors()
-        .ifPresent(problem -> errors.add(FieldError.input(BORN, "Date of birth " + problem)));
-    return errors;
+  /** Whether every step has been completed without an error. */
+  boolean isComplete() {
+    return nameErrors().isEmpty()
+        && BORN.error(fields).isEmpty()
+        && selectionErrors().isEmpty()
+        && redactionErrors().isEmpty();
+  }
+
+  List<FieldError> nameErrors() {
+    return PersonQuery.problemWith(lines(NAMES)).stream()
+        .map(problem -> FieldError.input(NAMES, problem))
+        .toList();
   }
 
   List<FieldError> selectionErrors() {
@@ -67,8 +70,12 @@ record SubjectAccessForm(FormData fields) {
         .toList();
   }
 
+  boolean asksFor(String step) {
+    return fields.is(STEP, step);
+  }
+
   PersonQuery query() {
-    return new PersonQuery(lines(NAMES), DateInput.read(BORN, fields).when().map(EventTime::day));
+    return new PersonQuery(lines(NAMES), BORN.find(fields));
   }
 
   int page() {

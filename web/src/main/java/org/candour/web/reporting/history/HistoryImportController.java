@@ -77,12 +77,7 @@ public class HistoryImportController extends AbstractController {
             "Save " + contents.noun(),
             list + "/import/" + contents.code(),
             list),
-        (status, view) ->
-            PageResponses.show(
-                status,
-                ImportFlow.TEMPLATE,
-                HistoryListPage.subpage(caller, title).failing(status != 200),
-                view));
+        HistoryListPage.subpage(caller, title));
   }
 
   private static String introduction(HistoryContents contents) {

@@ -1,10 +1,12 @@
 package org.candour.web.cases.access;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,23 +23,15 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The case access pages")
 class AccessPagesTest {
   private static final Caller DESK = CasePageFixture.all().findFirst().orElseThrow().caller();
-
-  private static FormData formData(String... pairs) {
-    MultivaluedHashMap<String, String> form = new MultivaluedHashMap<>();
-    for (int i = 0; i < pairs.length; i += 2) {
-      form.add(pairs[i], pairs[i + 1]);
-    }
-    return new FormData(form);
-  }
 
   private static AccessView.Representative representative(
       String person, String name, boolean contact) {
@@ -77,23 +71,29 @@ class AccessPagesTest {
         "tag");
   }
 
-  private static String render(AccessView view, List<FieldError> errors) {
-    return TestPageRenderer.page(
-        "access/access.vm",
-        Page.of(DESK, MenuSection.CASES, "Who can see this case"),
-        AccessPage.of(
-            view,
-            "/p/x/cases/T-1",
-            FormData.empty(),
-            errors,
-            Optional.of(
-                new BusinessUnitContact(
-                    "Grace Field", "business manager", Optional.of("01632 960118")))));
+  private static FormFlow flow(AccessView view) {
+    BusinessUnitContact contact =
+        new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118"));
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "access/access.vm",
+                Page.of(DESK, MenuSection.CASES, "Who can see this case"),
+                AccessPage.of(view, "/p/x/cases/T-1", Optional.of(contact))));
+  }
+
+  private static String render(AccessView view) {
+    return TestPageRenderer.html(flow(view).show());
+  }
+
+  private static String submitted(String action, FormData data) {
+    return TestPageRenderer.submitted(
+        new AccessForm(action, data).addChecks(flow(view(true, true))), data);
   }
 
   @Test
   void show_requests_readers_and_conflicts_to_a_user_who_manages_access() {
-    String html = render(view(true, true), List.of());
+    String html = render(view(true, true));
     assertTrue(html.contains("&lt;b&gt;why&lt;/b&gt;"), html);
     assertTrue(html.contains("action=\"/p/x/cases/T-1/access/give\""), html);
     assertTrue(html.contains("name=\"until-p-2-day\""), html);
@@ -103,23 +103,25 @@ class AccessPagesTest {
 
   @Test
   void offer_no_answer_to_a_user_who_may_not_give_one() {
-    String html = render(view(false, true), List.of());
+    String html = render(view(false, true));
     assertFalse(html.contains("/access/give"), html);
     assertTrue(html.contains("/access/conflict\""), html);
-    assertFalse(render(view(true, false), List.of()).contains("/access/conflict\""));
+    assertFalse(render(view(true, false)).contains("/access/conflict\""));
   }
 
   @Test
   void show_an_error_next_to_the_request_it_concerns() {
-    AccessForm form = new AccessForm("give", formData("person", "p-2"));
-    List<FieldError> errors = form.errors();
-    assertEquals(List.of("until-p-2"), errors.stream().map(FieldError::control).toList());
-    String html = render(view(true, true), errors);
-    assertTrue(html.contains("Enter the date on which their access should end"), html);
-    assertEquals("until-p-2", form.errors(Reason.input("until", "Too late.")).control());
-    assertEquals(
-        List.of("person"),
-        new AccessForm("conflict", formData()).errors().stream().map(FieldError::control).toList());
+    FormData bob = formData("person", "p-2");
+    assertThat(submitted("give", bob))
+        .containsOnlyOnce("govuk-error-message")
+        .contains("href=\"#until-p-2\">Enter the date on which their access should end");
+    FormData dated = bob.with("until-p-2", LocalDate.of(2026, 4, 9));
+    FormFlow flow = new AccessForm("give", dated).addChecks(flow(view(true, true)));
+    assertThat(TestPageRenderer.refused(flow, dated, Reason.input("until", "Too late.")))
+        .contains("href=\"#until-p-2\">Too late.");
+    assertThat(submitted("conflict", formData()))
+        .containsOnlyOnce("govuk-error-message")
+        .contains("id=\"person-error\"");
   }
 
   @Test
@@ -130,7 +132,7 @@ class AccessPagesTest {
     assertEquals(
         new AccessCommand.AgreeOnAccess(
             bob, AnswerAgreed.Reply.REFUSE, Optional.empty(), "No need."),
-        AccessCommand.AgreeOnAccess.asMemberAgreement(refuses.command()));
+        refuses.agreement());
     AccessForm conflict = new AccessForm("conflict", formData("person", "p-2"));
     assertFalse(conflict.isAnswer());
   }
@@ -155,13 +157,13 @@ class AccessPagesTest {
             "until-p-2-year",
             "2026");
     assertEquals(
-        new AccessCommand.GiveAccess(bob, java.time.LocalDate.of(2026, 4, 9)),
+        new AccessCommand.GiveAccess(bob, LocalDate.of(2026, 4, 9)),
         new AccessForm("give", given).command());
   }
 
   @Test
   void show_who_answers_for_an_agency_and_propose_its_contact() {
-    String html = render(view(true, true), List.of());
+    String html = render(view(true, true));
     assertTrue(html.contains("The case can be opened by Bob, until you set"), html);
     assertTrue(html.contains("ring Grace Field on"), html);
     assertTrue(html.contains("action=\"/p/x/cases/T-1/access/contact\""), html);
@@ -194,8 +196,7 @@ class AccessPagesTest {
                 false,
                 Optional.empty(),
                 false,
-                "tag"),
-            List.of());
+                "tag"));
     assertTrue(html.contains("<strong>Bob</strong>, contact"), html);
     assertTrue(html.contains("name=\"person\" value=\"p-4\""), html);
     assertFalse(html.contains("name=\"person\" value=\"p-2\""), "the business unit ends that");
@@ -213,25 +214,16 @@ class AccessPagesTest {
     assertEquals(
         new AccessCommand.EndPart(di, "police"),
         new AccessForm("no-longer", formData("person", "p-4", "agency", "police")).command());
-    assertEquals(
-        List.of("answers-police"),
-        new AccessForm("answers", formData("agency", "police"))
-            .errors().stream().map(FieldError::control).toList());
+    assertThat(submitted("answers", formData("agency", "police")))
+        .containsOnlyOnce("govuk-error-message")
+        .contains("id=\"answers-police-error\"");
   }
 
   @Test
   void ask_by_reference_and_reason() {
     String html =
-        TestPageRenderer.page(
-            "access/ask.vm",
-            Page.of(DESK, MenuSection.CASES, "Request access to a case"),
-            new AccessRequestPage(
-                "/p/x/ask-access",
-                "/p/x/cases",
-                "T-<1>",
-                "",
-                "key-12345",
-                ErrorSummary.of(List.of(FieldError.input("reason", "Enter why")))));
+        TestPageRenderer.submitted(
+            AccessRequestController.flow(DESK), formData("reference", "T-<1>"));
     assertTrue(html.contains("T-&lt;1&gt;"), html);
     assertTrue(html.contains("href=\"#reason\""), html);
   }
@@ -239,16 +231,8 @@ class AccessPagesTest {
   @Test
   void remove_access_from_a_user_who_declares_a_conflict() {
     String html =
-        TestPageRenderer.page(
-            "access/conflict.vm",
-            Page.of(DESK, MenuSection.CASES, "Declare a conflict of interest"),
-            new ConflictPage(
-                "Child <F>",
-                "/p/x/cases/T-1/conflict",
-                "/p/x/cases/T-1",
-                "",
-                "key-12345",
-                ErrorSummary.of(List.of())));
+        TestPageRenderer.html(
+            ConflictController.flow(CasePageFixture.all().findFirst().orElseThrow().view()).show());
     assertTrue(html.contains("Declare the conflict and withdraw"), html);
   }
 }

@@ -65,7 +65,7 @@ class FamilyPagesTest {
     FamilyMemberForm subject =
         new FamilyMemberForm(view, Optional.of(view.family().subject()), FormData.empty());
 
-    assertThat(render("family", view, FamilyPage.of(view, ChronologyFilter.none())))
+    assertThat(render("family", view, FamilyPage.of(view, ChronologyFilter.none(), "")))
         .contains("No family or household members");
     assertThat(render("member", view, subject.page(List.of())))
         .contains("detail-disability")
@@ -75,7 +75,7 @@ class FamilyPagesTest {
   @Test
   void show_the_family_as_a_genogram_and_as_a_list() {
     CaseView view = fixture.view("manager");
-    FamilyPage page = FamilyPage.of(view, ChronologyFilter.none());
+    FamilyPage page = FamilyPage.of(view, ChronologyFilter.none(), "");
 
     assertThat(render("family", view, page))
         .contains("<svg xmlns", "Do not contact")
@@ -83,10 +83,7 @@ class FamilyPagesTest {
     assertThat(render("list", view, page))
         .contains("Mother’s partner", "Name not known", "/members/relative-2/remove");
     assertThat(
-            render(
-                "remove",
-                view,
-                RemoveRelativePage.of(view, view.family().relatives().get(0), List.of())))
+            render("remove", view, RemoveRelativePage.of(view, view.family().relatives().get(0))))
         .contains("<li>Name not known</li>");
   }
 

@@ -18,6 +18,9 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +60,7 @@ class FilesPageTest {
   private static String page(FilesView view, String replaces) {
     FilesPageLayout layout = FilesPageLayout.of(view);
     return TestPageRenderer.page(
-        "files/files.vm", layout.page(), FilesPage.of(view, layout, "").replacing(replaces));
+        "files/files.vm", layout.page(), FilesPage.of(view, layout, "", replaces, List.of()));
   }
 
   @ParameterizedTest
@@ -95,15 +98,17 @@ class FilesPageTest {
     assertTrue(page.contains("name=\"replaces\" value=\"4\""), page);
     assertFalse(page.contains(" multiple"), page);
     FilesPageLayout layout = FilesPageLayout.of(view);
-    String wrong =
-        TestPageRenderer.page(
+    FormPage partly =
+        new FormPage(
             "files/files.vm",
             layout.page(),
-            FilesPage.of(view, layout, "")
-                .withUploadResult(
-                    List.of("One.pdf"), List.of(FieldError.input("files", "“Two” is empty."))));
-    assertTrue(wrong.contains("<a href=\"#files\">“Two” is empty.</a>"), wrong);
-    assertTrue(wrong.contains("<li>One.pdf</li>"), wrong);
+            FilesPage.of(view, layout, "", "", List.of("One.pdf")));
+    String rejected =
+        TestPageRenderer.html(
+            FormFlow.of(form -> partly)
+                .reject(FormData.empty(), List.of(FieldError.input("files", "“Two” is empty."))));
+    assertTrue(rejected.contains("<a href=\"#files\">“Two” is empty.</a>"), rejected);
+    assertTrue(rejected.contains("<li>One.pdf</li>"), rejected);
   }
 
   @Test

@@ -1,11 +1,11 @@
 package org.candour.web.cases.notes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +14,9 @@ import org.candour.application.cases.notes.PrivateNote;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -28,26 +29,19 @@ class NotesPageTest {
   private static final PrivateNote NOTE =
       new PrivateNote("b", "Ask Sam.", CasePageFixture.NOW, Optional.empty(), false);
 
-  private static String render(
-      Optional<PrivateNote> changed, FormData formData, List<FieldError> errors) {
+  private static FormFlow flow(boolean editing) {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
-    return TestPageRenderer.page(
-        "notes/notes.vm",
-        CaseHeader.subpage(view, "Notes"),
-        NotesPage.of(view, List.of(TASK, NOTE), changed, formData, errors, TODAY));
-  }
-
-  private static FormData formData(String... fields) {
-    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
-    for (int i = 0; i < fields.length; i += 2) {
-      sent.putSingle(fields[i], fields[i + 1]);
-    }
-    return new FormData(sent);
+    FormPage page =
+        new FormPage(
+            "notes/notes.vm",
+            CaseHeader.subpage(view, "Notes"),
+            NotesPage.of(view, List.of(TASK, NOTE), editing, TODAY));
+    return FormFlow.of(form -> page).controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
   }
 
   @Test
   void has_what_is_to_be_done_above_the_notes() {
-    String html = render(Optional.empty(), FormData.empty(), List.of());
+    String html = TestPageRenderer.html(flow(false).show());
     assertTrue(html.contains("Ring &lt;Jo&gt;."), html);
     assertTrue(html.contains("Due tomorrow"), html);
     assertTrue(html.indexOf("Your tasks") < html.indexOf("Ask Sam."), html);
@@ -55,7 +49,7 @@ class NotesPageTest {
 
   @Test
   void prefills_the_form_with_the_note_being_edited() {
-    String html = render(Optional.of(TASK), FormData.empty(), List.of());
+    String html = TestPageRenderer.html(flow(true).show(PrivateNoteForm.prefill(TASK)));
     assertTrue(html.contains("Change your private note"), html);
     assertTrue(html.contains("name=\"by-day\" type=\"text\" value=\"17\""), html);
   }
@@ -76,9 +70,8 @@ class NotesPageTest {
             "2",
             "by-year",
             "2026");
-    PrivateNoteForm form = new PrivateNoteForm(formData, Optional.empty());
-    assertEquals(List.of("text", "by"), form.validate().stream().map(FieldError::control).toList());
-    String html = render(Optional.empty(), formData, form.validate());
+    String html = TestPageRenderer.submitted(flow(false), formData);
+    assertThat(html).containsSubsequence("href=\"#text\"", "href=\"#by\"");
     assertTrue(html.contains("Enter your note"), html);
     assertTrue(html.contains("The due date must be a real date"), html);
     assertTrue(html.contains("name=\"note\" value=\"c\""), html);

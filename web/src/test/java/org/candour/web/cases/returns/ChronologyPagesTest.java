@@ -89,9 +89,11 @@ class ChronologyPagesTest {
   @Test
   void keep_its_entries_in_date_order() {
     DraftChronology draftChronology = rows(new Value.Rows(List.of(LATE)));
-    Value both = saved(draftChronology.save(all -> List.of(all.get(0), EARLY)));
+    Value both = saved(draftChronology.replace("", List.of(EARLY)));
     assertEquals(new Value.Rows(List.of(EARLY, LATE)), both);
-    assertEquals(new Value.Text(""), saved(draftChronology.save(all -> List.of())));
+    assertEquals(
+        new Value.Text(""),
+        saved(draftChronology.replace(DraftChronology.fingerprint(LATE), List.of())));
   }
 
   @Test

@@ -106,8 +106,7 @@ class RequestPagesTest {
     AgencyRequestForm form =
         new AgencyRequestForm(target(view), view.assessment().facts(), FormData.empty());
     List<AgencyOption.Group> groups =
-        new AgencyOptionsBuilder(view, form.target(), directory, List.of(), form.form(), List.of())
-            .build();
+        new AgencyOptionsBuilder(view, form.target(), directory, List.of(), form.data()).build();
 
     assertThat(
             TestPageRenderer.page(

@@ -1,23 +1,24 @@
 package org.candour.web.cases.returns;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnViewFixture;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.Owner;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Pick;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class ReturnApprovalPagesTest {
   }
 
   /** Renders the page of a return as if its policy required approval. */
-  private static String page(ManagerApprovalPanel word) throws ReflectiveOperationException {
+  private static String page(ManagerApprovalPanel approval) {
     CaseView view =
         CasePageFixture.all()
             .map(casePageFixture -> casePageFixture.advance().view())
@@ -50,28 +51,27 @@ class ReturnApprovalPagesTest {
             Optional.empty());
     ReturnPage plain =
         ReturnPage.of(returnView, List.of(), FormData.empty(), List.of(), CasePageFixture.NOW);
-    RecordComponent[] parts = ReturnPage.class.getRecordComponents();
-    Object[] values = new Object[parts.length];
-    for (int i = 0; i < parts.length; i++) {
-      values[i] =
-          parts[i].getType() == ManagerApprovalPanel.class
-              ? word
-              : parts[i].getAccessor().invoke(plain);
-    }
-    Class<?>[] types = Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    Object shown = ReturnPage.class.getDeclaredConstructor(types).newInstance(values);
-    return TestPageRenderer.page("returns/return.vm", CaseHeader.subpage(view, "Answer"), shown);
+    ReturnPage shown =
+        new ReturnPage(
+            plain.request(),
+            plain.links(),
+            plain.draft(),
+            approval,
+            plain.files(),
+            plain.documents(),
+            plain.sent(),
+            plain.withdrawable());
+    FormPage page = new FormPage("returns/return.vm", CaseHeader.subpage(view, "Answer"), shown);
+    return TestPageRenderer.html(
+        FormFlow.of(form -> page).show(TestPageRenderer.formData("manager", "pat")));
   }
 
   @Test
-  void lets_the_author_choose_the_approver() throws ReflectiveOperationException {
+  void lets_the_author_choose_the_approver() {
     String html =
         page(
             new ManagerApprovalPanel(
-                "ask",
-                "Pat handed it back.",
-                "Say <when>.",
-                List.of(new Pick("pat", "Pat", true))));
+                "ask", "Pat handed it back.", "Say <when>.", List.of(new Option("pat", "Pat"))));
     assertTrue(html.contains("<option value=\"pat\" selected>Pat</option>"), html);
     assertTrue(html.contains("Say &lt;when&gt;."), html);
     assertTrue(html.contains("value=\"ask\""), html);
@@ -79,10 +79,17 @@ class ReturnApprovalPagesTest {
   }
 
   @Test
-  void lets_the_manager_approve_or_hand_it_back() throws ReflectiveOperationException {
+  void lets_the_manager_approve_or_hand_it_back() {
     String html = page(new ManagerApprovalPanel("agree", "Ann asks you to agree.", "", List.of()));
     assertTrue(html.contains("Approve and send"), html);
     assertTrue(html.contains("value=\"hand-back\""), html);
     assertFalse(html.contains("value=\"ask\""), html);
+  }
+
+  @Test
+  void says_when_there_is_no_manager_to_choose() {
+    assertThat(page(new ManagerApprovalPanel("ask", "", "", List.of())))
+        .contains("Which manager will approve it?", "No one else in your agency")
+        .doesNotContain("name=\"manager\"");
   }
 }

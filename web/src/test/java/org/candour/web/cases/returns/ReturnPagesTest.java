@@ -1,12 +1,11 @@
 package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +36,8 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FieldFingerprints;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,19 +81,13 @@ class ReturnPagesTest {
     return new Saved(field, new Value.Text(text), "Sam Field", CasePageFixture.NOW, 2);
   }
 
-  private static String render(ReturnView view, FormData formData, List<FieldError> errors) {
-    return TestPageRenderer.page(
-        "returns/return.vm",
-        CaseHeader.subpage(view.inCase(), "Answer").failing(!errors.isEmpty()),
-        ReturnPage.of(view, List.of(), formData, errors, CasePageFixture.NOW));
-  }
-
-  private static FormData formData(String... fields) {
-    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
-    for (int i = 0; i < fields.length; i += 2) {
-      sent.putSingle(fields[i], fields[i + 1]);
-    }
-    return new FormData(sent);
+  private static String render(ReturnView view, FormData data, List<FieldError> errors) {
+    FormPage page =
+        new FormPage(
+            "returns/return.vm",
+            CaseHeader.subpage(view.inCase(), "Answer"),
+            ReturnPage.of(view, List.of(), data, errors, CasePageFixture.NOW));
+    return TestPageRenderer.html(FormFlow.of(form -> page).reject(data, errors));
   }
 
   static Stream<CasePageFixture> asking() {
@@ -144,6 +139,7 @@ class ReturnPagesTest {
   private static List<String> dueLines(CaseView view, StepStatus step) {
     return ReturnPage.of(
             of(view, step), List.of(), FormData.empty(), List.of(), CasePageFixture.NOW)
+        .request()
         .due();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,25 +66,22 @@ class ImportFlowTest {
   private String html = "";
 
   private void submit(MultivaluedMap<String, String> form, Optional<UploadedFormFile> file) {
-    new ImportFlow(
+    ImportFlow flow =
+        new ImportFlow(
             new UnsavedImport(),
             new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back"),
-            (status, page) -> {
-              html =
-                  TestPageRenderer.page(
-                      ImportFlow.TEMPLATE,
-                      CaseHeader.subpage(
-                          CasePageFixture.all().findFirst().orElseThrow().view(), "Import"),
-                      page);
-              return null;
-            })
-        .submit(
+            CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import"));
+    Response response =
+        flow.submit(
             new FormData(form),
             file,
             result -> {
               result.preview().taken().forEach(row -> saved.add(row.cells()));
-              return null;
+              return Response.noContent().build();
             });
+    if (response.hasEntity()) {
+      html = TestPageRenderer.html(response);
+    }
   }
 
   private void upload(String csv) {
@@ -99,7 +97,7 @@ class ImportFlowTest {
         List.of(
             "type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"",
             "<select[^>]* name=\"([^\"]+)\"(?:(?!</select>).)*?value=\"([^\"]*)\" selected")) {
-      Pattern.compile(field)
+      Pattern.compile(field, Pattern.DOTALL)
           .matcher(html)
           .results()
           .forEach(found -> form.putSingle(found.group(1), found.group(2)));
@@ -141,5 +139,11 @@ class ImportFlowTest {
   void say_why_a_file_cannot_be_read() {
     upload("%PDF-1.7");
     assertThat(html).contains("This file is a PDF").doesNotContain("name=\"read\"");
+  }
+
+  @Test
+  void escape_the_headings_and_examples_of_columns_once() {
+    upload("Date,Event,A & <B>\n1/1/26,Seen,C & <D>\n");
+    assertThat(html).contains("Column C: A &amp; &lt;B&gt;</label>", "“C &amp; &lt;D&gt;”</div>");
   }
 }

@@ -1,0 +1,62 @@
+package org.candour.web.records.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.ws.rs.NotFoundException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.StoredData;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The page at /erasure")
+class StoredDataFormTest {
+  private static final StoredData STORED =
+      new StoredData(
+          "Board",
+          List.of(
+              item("paper", Optional.of(4L)),
+              item("paper-note", Optional.of(4L)),
+              item("other-paper", Optional.of(41L)),
+              item("draft", Optional.empty())));
+
+  private static StoredData.Item item(String id, Optional<Long> entry) {
+    return new StoredData.Item(id, entry, "An item", "Recorded by Ann", false);
+  }
+
+  /** Returns the values of the checkboxes. Showing data that is already loaded needs no service. */
+  private static List<String> offered(@Nullable String entry) {
+    StoredDataForm form =
+        new StoredDataForm(
+            null,
+            CasePageFixture.all().findFirst().orElseThrow().caller(),
+            new ErasureScope.Meeting("board", "m1"));
+    String html = TestPageRenderer.html(form.show(STORED, entry, null));
+    return Pattern.compile("name=\"items\"[^>]* value=\"([^\"]*)\"")
+        .matcher(html)
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
+  @Test
+  void offers_only_the_items_of_the_entry_in_its_query() {
+    assertThat(offered("4")).containsExactly("paper", "paper-note");
+  }
+
+  @Test
+  void offers_every_item_without_an_entry() {
+    assertThat(offered(null)).containsExactly("paper", "paper-note", "other-paper", "draft");
+  }
+
+  @Test
+  void is_not_found_for_an_entry_that_has_no_items() {
+    assertThatThrownBy(() -> offered("5")).isInstanceOf(NotFoundException.class);
+  }
+}
