@@ -9,11 +9,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.candour.application.cases.returns.ChronologyTarget;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportColumn;
+import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.TableImport;
@@ -26,6 +29,7 @@ import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -43,6 +47,11 @@ class ImportFlowTest {
               Chronology.defaultColumns()),
           List.of(),
           LocalDate.of(2026, 12, 24));
+
+  private static final ImportPage.Wording WORDING =
+      new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back");
+  private static final Page LAYOUT =
+      CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import");
 
   /** Previews for real, and saves nowhere. */
   private static final class UnsavedImport implements TableImport {
@@ -66,11 +75,7 @@ class ImportFlowTest {
   private String html = "";
 
   private void submit(MultivaluedMap<String, String> form, Optional<UploadedFormFile> file) {
-    ImportFlow flow =
-        new ImportFlow(
-            new UnsavedImport(),
-            new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back"),
-            CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import"));
+    ImportFlow flow = new ImportFlow(new UnsavedImport(), WORDING, LAYOUT);
     Response response =
         flow.submit(
             new FormData(form),
@@ -145,5 +150,42 @@ class ImportFlowTest {
   void escape_the_headings_and_examples_of_columns_once() {
     upload("Date,Event,A & <B>\n1/1/26,Seen,C & <D>\n");
     assertThat(html).contains("Column C: A &amp; &lt;B&gt;</label>", "“C &amp; &lt;D&gt;”</div>");
+  }
+
+  @Test
+  void offer_each_sheet_and_each_value_to_match() {
+    ImportColumn status =
+        new ImportColumn(
+            "status", "Status", true, List.of(), false, List.of(new ImportOption("done", "Done")));
+    ImportPreview<String> result =
+        new ImportPreview<>(
+            List.of(status),
+            List.of(),
+            Set.of(),
+            List.of(sheet(1, "A & B", true), sheet(2, "Old", false)),
+            List.of(new ImportPreview.ValueMatch("status", "<ok>", 1, "done", 1)),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
+    RowReport none = new RowReport(List.of(), 0);
+    ImportPage page =
+        new ImportPage(
+            WORDING, List.of(new ImportPage.Preview("ours.xlsx", "", "", result, none, none)));
+
+    assertThat(TestPageRenderer.page("imports/import.vm", LAYOUT, page))
+        .contains(
+            "name=\"sheet-1\" type=\"checkbox\" value=\"yes\" checked",
+            "name=\"sheet-2\" type=\"checkbox\" value=\"yes\">",
+            "Import “A &amp; B” (1 row)</label>",
+            "Status: “&lt;ok&gt;” in “A &amp; B” (1 row)</label>",
+            "<option value=\"done\" selected>");
+  }
+
+  private static ImportPreview.SheetMatch sheet(int number, String name, boolean included) {
+    return new ImportPreview.SheetMatch(
+        number, name, false, included, 1, 1, List.of(1), false, List.of(), List.of());
   }
 }

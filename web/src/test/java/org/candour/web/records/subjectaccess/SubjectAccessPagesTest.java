@@ -1,0 +1,66 @@
+package org.candour.web.records.subjectaccess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.records.subjectaccess.BundlePreview;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.SubjectAccessResults;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The pages of a subject access request")
+class SubjectAccessPagesTest {
+  private static final Page LAYOUT =
+      Page.of(
+          CasePageFixture.all().findFirst().orElseThrow().caller(),
+          MenuSection.SUBJECT_ACCESS,
+          "Subject access");
+  private static final SubjectAccessForm REQUEST =
+      new SubjectAccessForm(TestPageRenderer.formData("names", "Ann Reed"));
+
+  @Test
+  void suggest_the_whole_of_a_record_that_is_about_the_person() {
+    SubjectAccessResults.Result result =
+        new SubjectAccessResults.Result(
+            new RecordId(RecordId.Kind.CASE, "T-1"), "Child <F>", "Ann Reed", true, 0, List.of());
+    SubjectAccessResults results =
+        new SubjectAccessResults(
+            new ListRows.Page<>(List.of(result), 1, 25, 1), List.of(), List.of());
+
+    assertThat(
+            TestPageRenderer.page(
+                "subjectaccess/results.vm", LAYOUT, ResultsPage.of("/p/x", REQUEST, results)))
+        .contains(
+            "id=\"result-1-whole\" name=\"include:" + result.id().text(),
+            "value=\"whole\" checked",
+            " Child &lt;F&gt;</span></legend>")
+        .containsOnlyOnce(" checked");
+  }
+
+  @Test
+  void suggest_redacting_the_family_but_not_the_professionals() {
+    BundlePreview preview =
+        new BundlePreview(
+            List.of(new BundlePreview.FileLine("f1", "Notes.pdf", "1 MB", "T-1", true)),
+            List.of("Bo <Reed>", "Cy Reed"),
+            List.of("Dr Lee"),
+            List.of());
+
+    assertThat(
+            TestPageRenderer.page(
+                "subjectaccess/choose.vm", LAYOUT, ChoicesPage.of("/p/x", REQUEST, preview)))
+        .contains(
+            "id=\"omit-1\" name=\"omit\"",
+            "T-1, 1 MB",
+            "value=\"Bo &lt;Reed&gt;\" checked",
+            "id=\"name-2\" name=\"redact\"",
+            "id=\"professional-1\" name=\"redact\"")
+        .doesNotContain("value=\"Dr Lee\" checked");
+  }
+}
