@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.candour.application.cases.returns.ChronologyTarget;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportColumn;
+import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.TableImport;
@@ -25,6 +29,7 @@ import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -42,6 +47,11 @@ class ImportFlowTest {
               Chronology.defaultColumns()),
           List.of(),
           LocalDate.of(2026, 12, 24));
+
+  private static final ImportPage.Wording WORDING =
+      new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back");
+  private static final Page LAYOUT =
+      CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import");
 
   /** Previews for real, and saves nowhere. */
   private static final class UnsavedImport implements TableImport {
@@ -65,25 +75,18 @@ class ImportFlowTest {
   private String html = "";
 
   private void submit(MultivaluedMap<String, String> form, Optional<UploadedFormFile> file) {
-    new ImportFlow(
-            new UnsavedImport(),
-            new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back"),
-            (status, page) -> {
-              html =
-                  TestPageRenderer.page(
-                      ImportFlow.TEMPLATE,
-                      CaseHeader.subpage(
-                          CasePageFixture.all().findFirst().orElseThrow().view(), "Import"),
-                      page);
-              return null;
-            })
-        .submit(
+    ImportFlow flow = new ImportFlow(new UnsavedImport(), WORDING, LAYOUT);
+    Response response =
+        flow.submit(
             new FormData(form),
             file,
             result -> {
               result.preview().taken().forEach(row -> saved.add(row.cells()));
-              return null;
+              return Response.noContent().build();
             });
+    if (response.hasEntity()) {
+      html = TestPageRenderer.html(response);
+    }
   }
 
   private void upload(String csv) {
@@ -99,7 +102,7 @@ class ImportFlowTest {
         List.of(
             "type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"",
             "<select[^>]* name=\"([^\"]+)\"(?:(?!</select>).)*?value=\"([^\"]*)\" selected")) {
-      Pattern.compile(field)
+      Pattern.compile(field, Pattern.DOTALL)
           .matcher(html)
           .results()
           .forEach(found -> form.putSingle(found.group(1), found.group(2)));
@@ -141,5 +144,48 @@ class ImportFlowTest {
   void say_why_a_file_cannot_be_read() {
     upload("%PDF-1.7");
     assertThat(html).contains("This file is a PDF").doesNotContain("name=\"read\"");
+  }
+
+  @Test
+  void escape_the_headings_and_examples_of_columns_once() {
+    upload("Date,Event,A & <B>\n1/1/26,Seen,C & <D>\n");
+    assertThat(html).contains("Column C: A &amp; &lt;B&gt;</label>", "“C &amp; &lt;D&gt;”</div>");
+  }
+
+  @Test
+  void offer_each_sheet_and_each_value_to_match() {
+    ImportColumn status =
+        new ImportColumn(
+            "status", "Status", true, List.of(), false, List.of(new ImportOption("done", "Done")));
+    ImportPreview<String> result =
+        new ImportPreview<>(
+            List.of(status),
+            List.of(),
+            Set.of(),
+            List.of(sheet(1, "A & B", true), sheet(2, "Old", false)),
+            List.of(new ImportPreview.ValueMatch("status", "<ok>", 1, "done", 1)),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
+    RowReport none = new RowReport(List.of(), 0);
+    ImportPage page =
+        new ImportPage(
+            WORDING, List.of(new ImportPage.Preview("ours.xlsx", "", "", result, none, none)));
+
+    assertThat(TestPageRenderer.page("imports/import.vm", LAYOUT, page))
+        .contains(
+            "name=\"sheet-1\" type=\"checkbox\" value=\"yes\" checked",
+            "name=\"sheet-2\" type=\"checkbox\" value=\"yes\">",
+            "Import “A &amp; B” (1 row)</label>",
+            "Status: “&lt;ok&gt;” in “A &amp; B” (1 row)</label>",
+            "<option value=\"done\" selected>");
+  }
+
+  private static ImportPreview.SheetMatch sheet(int number, String name, boolean included) {
+    return new ImportPreview.SheetMatch(
+        number, name, false, included, 1, 1, List.of(1), false, List.of(), List.of());
   }
 }
