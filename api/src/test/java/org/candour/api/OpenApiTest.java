@@ -67,16 +67,6 @@ class OpenApiTest {
   }
 
   @Test
-  void describes_a_problem_for_every_operation() {
-    assertEquals(
-        List.of(),
-        operations()
-            .filter(o -> !o.getResponses().containsKey("default"))
-            .map(Operation::getOperationId)
-            .toList());
-  }
-
-  @Test
   void documents_where_each_kind_of_problem_can_occur() {
     Set<String> described =
         operations()

@@ -3,13 +3,20 @@ package org.candour.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.openapi.OpenApiAssembler;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +69,56 @@ class ReleasedOpenApiSpecTest {
   void lacks_every_code_that_is_declared_as_later() {
     assertThat(releases().flatMap(ReleasedOpenApiSpecTest::addedCodes))
         .containsAll(ApiVersionFallbacks.TODAY.all().keySet().stream().map(WireCodes::of).toList());
+  }
+
+  /**
+   * A record decides its schema, so renaming a component would otherwise change the API unnoticed.
+   */
+  @Test
+  void is_extended_by_records_only_as_listed() throws IOException {
+    List<String> additions = unreleasedFields();
+    Path actual = Files.write(Path.of("target/unreleased-fields.txt"), additions);
+    Path listed = Path.of("src/test/resources/unreleased-fields.txt");
+    assertThat(additions)
+        .as("If this change to the API is intended, copy %s to %s", actual, listed)
+        .isEqualTo(Files.readAllLines(listed));
+  }
+
+  private static List<String> unreleasedFields() throws IOException {
+    JsonNode sources =
+        OpenApiAssembler.merge(Path.of("src/main/openapi")).at("/components/schemas");
+    JsonNode latest = document(releases().max(LocalDate::compareTo).orElseThrow());
+    List<String> lines = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> source : sources.properties()) {
+      if (source.getValue().has("x-record")) {
+        lines.addAll(addedFields(source.getKey(), latest));
+      }
+    }
+    return lines.stream().sorted().toList();
+  }
+
+  /** Returns a line for each field of a schema that has gained anything since a release. */
+  private static List<String> addedFields(String name, JsonNode release) {
+    JsonNode current = OpenApiSpecFixture.read().at("/components/schemas/" + name);
+    JsonNode released = release.at("/components/schemas/" + name);
+    List<String> lines = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> field : current.path("properties").properties()) {
+      Set<String> added = fieldParts(current, field.getKey());
+      added.removeAll(fieldParts(released, field.getKey()));
+      if (!added.isEmpty()) {
+        lines.add((name + "." + field.getKey() + " " + String.join(" ", added).strip()).strip());
+      }
+    }
+    return lines;
+  }
+
+  private static Set<String> fieldParts(JsonNode schema, String field) {
+    Set<String> parts = new TreeSet<>();
+    add(schema.path("properties").path(field), "", parts);
+    if (schema.path("required").valueStream().map(JsonNode::asText).anyMatch(field::equals)) {
+      parts.add("required");
+    }
+    return parts;
   }
 
   private static JsonNode document(LocalDate release) {

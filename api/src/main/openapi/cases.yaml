@@ -1,0 +1,2396 @@
+paths:
+  /partnerships/{partnership}/referred-before:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: findReferredBefore
+      tags: [cases]
+      summary: Check whether a person may have been referred before
+      description: >
+        Send the facts of a referral before making it. Searches the cases that the caller can access for a subject
+        with that name and no conflicting date of birth, then for cases that share a family member. The access log of each case found records a search. Maximum
+        body size: 256 kB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ToRefer" }
+            example: { facts: { subject-name: "Zoe O'Brien" } }
+      responses:
+        "200":
+          description: The matching cases. Empty if the facts contain no name.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/FoundCases" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listCases
+      tags: [cases]
+      summary: List cases, newest first, or read the change feed
+      description: |
+        Each response has a cursor, `mark`. Send it as `since` to get up to 100 cases with new entries, and the next
+        cursor. While `more` is true, request the next batch immediately. No change is missed, but a case can be
+        repeated. `since=0` starts from the first change. If a change of role alters which cases the caller can
+        access, the feed lists all of them again.
+      parameters:
+        - name: since
+          in: query
+          description: The `mark` of an earlier response, or 0. Cannot be combined with the other parameters.
+          schema: { type: string, pattern: "[0-9]{1,18}(-[0-9a-f]{16})?", example: 1042-5f0c1b7e9a3d2468 }
+        - name: text
+          in: query
+          description: Only cases whose reference starts with this text.
+          schema: { type: string, default: "" }
+        - { name: status, in: query, description: "Only cases with this status: open, concluded or opened-by-mistake.", schema: { type: string, default: "" } }
+        - name: type
+          in: query
+          description: >-
+            The id of a review type. `type`, `stage` and `outcome` must all match one review that the caller reads in full.
+            Outside the business unit and scrutiny, at most the newest 200 matching cases are returned.
+          schema: { type: string, default: "" }
+        - { name: stage, in: query, description: The name of the review's current stage., schema: { type: string, default: "" } }
+        - { name: outcome, in: query, description: The id of the option that was decided., schema: { type: string, default: "" } }
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of cases.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Cases" }
+        "400": { $ref: "#/components/responses/BadInput" }
+    post:
+      operationId: refer
+      tags: [cases]
+      summary: Make a referral, creating a case and its first review
+      description: "Maximum body size: 256 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/Referral" }
+            example:
+              type: child-rapid-review
+              agency: council
+              facts: { child: true, abuse-or-neglect-known-or-suspected: true, born: "2019-03-04" }
+              answers: { summary: A child was seriously injured at home. }
+              basis: report
+              happened: "2026-01-14"
+      responses:
+        "201":
+          description: The new case. `Location` is its URL.
+          headers:
+            Location: { schema: { type: string, format: uri-reference }, description: "The path of the case." }
+            ETag: { $ref: "#/components/headers/ETag" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseFile" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/matters:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listRegisters
+      tags: [matters]
+      summary: List the registers that the caller can add to or read
+      responses:
+        "200":
+          description: The registers, with the questions that open a matter in each.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Registers" }
+  /partnerships/{partnership}/matters/{register}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: The id of a type of matter., schema: { type: string } }
+    get:
+      operationId: getRegister
+      tags: [matters]
+      summary: List the matters of one type
+      description: Open matters come first, then the highest score, then the newest.
+      responses:
+        "200":
+          description: The matters that the caller can open.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Register" }
+    post:
+      operationId: openMatter
+      tags: [matters]
+      summary: Open a matter
+      description: >
+        Use its reference under `/cases/{reference}` for its steps, returns, files, actions and history. Its only review is
+        `review-1`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/NewMatter" }
+            example: { answers: { title: Too few designated nurses } }
+      responses:
+        "201":
+          description: The new matter.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Matter" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/matters/{register}/spreadsheet:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: The id of a type of matter., schema: { type: string } }
+    get:
+      operationId: getRegisterSheet
+      tags: [matters]
+      summary: Export a register as a spreadsheet
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/referral-forms:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getReferralForms
+      tags: [cases]
+      summary: Get the referral forms
+      description: |
+        For each review type in the policy in force today, lists the fields of a referral's `facts` and `answers`:
+        their types, whether they are required and what that depends on. The forms can change with each policy
+        version.
+      responses:
+        "200":
+          description: A form for each review type.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReferralForms" }
+  /partnerships/{partnership}/cases/{reference}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getCase
+      tags: [cases]
+      summary: Get a case with its assessment
+      description: |
+        Returns the facts, the review criteria with each sub-condition, the steps, each deadline with its calculation,
+        the obligations, and the available and refused actions with reasons.
+      parameters:
+        - name: knownAt
+          in: query
+          description: >-
+            Returns the case as known at this time, or at the end of this day, ignoring later entries. Must not be in
+            the future.
+          schema: { $ref: "#/components/schemas/When" }
+        - $ref: "#/components/parameters/ifNoneMatch"
+      responses:
+        "200":
+          description: The case.
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
+            Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseFile" }
+        "304": { $ref: "#/components/responses/TheSame" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/cases/{reference}/parts:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getCaseParts
+      tags: [cases]
+      summary: Get selected parts of a case
+      description: The parts and the ETag are the same as in the full case. Recorded in the case's access log.
+      parameters:
+        - name: only
+          in: query
+          required: true
+          description: >-
+            A comma-separated list of parts. `reviews` returns each review without its `tests`, `steps` and `next`.
+            Each of those three also returns the reviews, and the last two also return `itself`.
+          style: form
+          explode: false
+          schema: { type: array, minItems: 1, items: { $ref: "#/components/schemas/CasePart" } }
+        - name: knownAt
+          in: query
+          description: As for the full case.
+          schema: { $ref: "#/components/schemas/When" }
+        - $ref: "#/components/parameters/ifNoneMatch"
+      responses:
+        "200":
+          description: The requested parts.
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
+            Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseParts" }
+        "304": { $ref: "#/components/responses/TheSame" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/cases/{reference}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: recordOnCase
+      tags: [cases]
+      summary: Record an entry in a case's journal
+      description: |
+        `do` selects the operation. `decide`, `endorse`, `escalate-disagreement`, `settle-disagreement`, `correct` and
+        `erase` require `If-Match`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/ifMatch"
+        - $ref: "#/components/parameters/prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/CaseEntry" }
+            examples:
+              do-step:
+                summary: Complete a duty
+                value: { do: do-step, review: r1, step: notify-panel, basis: report, happened: "2026-01-14T09:15:00Z" }
+              do-duty-of-the-case:
+                summary: Complete a case duty
+                value: { do: do-step, step: death-notice }
+              plan-day:
+                summary: Plan the publication date
+                value: { do: plan-day, review: r1, step: publication, "on": "2026-03-14" }
+              endorse:
+                summary: Endorse a decision
+                value: { do: endorse, review: r1, step: scrutineer, outcome: agrees, answers: { comment: Clear reasons. } }
+              correct:
+                summary: Correct an earlier fact
+                value: { do: correct, place: 3, field: born, value: "2019-03-05" }
+              erase:
+                summary: Erase a name permanently
+                value: { do: erase, values: [{ place: 2, field: subject-name }], reason: Erasure asked for by the family and granted., confirm: cannot be undone }
+      responses:
+        "200": { $ref: "#/components/responses/CaseNow" }
+        "204":
+          description: "The entry was recorded, and the request had `Prefer: return=minimal`."
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
+            Preference-Applied:
+              description: Always `return=minimal`.
+              schema: { type: string }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/CaseChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "428": { $ref: "#/components/responses/TagNeeded" }
+  /partnerships/{partnership}/access-requests:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: askAccess
+      tags: [cases]
+      summary: Request access to a case, with a reason
+      description: |
+        The response does not reveal whether the case exists. If it does and the caller has no access, the request
+        goes to the business unit. Maximum body size: 64 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AccessRequest" }
+            example: { reference: NS-2026-0001, reason: We know a sibling of the child. }
+      responses:
+        "202":
+          description: The request was accepted.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AccessAsked" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/access:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getAccess
+      tags: [cases]
+      summary: List who can access a case, and why
+      description: For users who handle access requests or can declare conflicts of interest for others; 404 for other users.
+      responses:
+        "200":
+          description: The users who have access today, have requested it or have a conflict of interest.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Access" }
+  /partnerships/{partnership}/cases/{reference}/access/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: recordAccess
+      tags: [cases]
+      summary: Change access to a case
+      description: |
+        `do` selects the operation. A declared conflict of interest immediately removes that person's access, whatever
+        their roles, and the case then returns 404 for them. The response contains no case content. Maximum body size:
+        64 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AccessEntry" }
+            examples:
+              give-access:
+                summary: Grant a request
+                value: { do: give-access, person: p-1, until: "2026-03-14" }
+              declare-conflict:
+                summary: Declare a conflict of interest
+                value: { do: declare-conflict, person: p-1, reason: A relative. }
+              declare:
+                summary: Make the declarations required to see papers
+                value: { do: declare, person: p-1, declarations: [no-conflict] }
+      responses:
+        "200":
+          description: The entry was recorded.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AccessSaid" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/journal:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getJournal
+      tags: [cases]
+      summary: Get a case's journal
+      description: Returns every entry with its verdict and hashes, and whether the hash chain matches the stored bytes.
+      parameters:
+        - $ref: "#/components/parameters/sincePlace"
+      responses:
+        "200":
+          description: The journal.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Journal" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: paper, in: path, required: true, description: The id in the framework., schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getPaper
+      tags: [cases]
+      summary: Get a review paper, compiled from recorded answers
+      description: |
+        Returns the paper's source answers in the order they were given, or its merged chronological entries. The
+        paper is compiled on request, and the access is logged. If the caller may not see it, the response contains
+        only the reason, in `paper.restricted`.
+      responses:
+        "200":
+          description: The paper.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Paper" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/shared-notes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listSharedNotes
+      tags: [cases]
+      summary: List the shared notes of a case
+      description: >
+        Only for those who can read a review of the case in full.
+      responses:
+        "200":
+          description: The notes, newest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedNotes" }
+    post:
+      operationId: addSharedNote
+      tags: [cases]
+      summary: Add a shared note to a case
+      description: >
+        The note is a journal entry. To withdraw or erase it, send `correct` or `erase` to the case with its `place`.
+        Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/SharedNoteEntry" }
+            example: { text: The coroner has opened an inquest. }
+      responses:
+        "200":
+          description: The updated notes.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedNotes" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: letter, in: path, required: true, description: The recipient., schema: { type: string, enum: [national, agency, referrer] } }
+    get:
+      operationId: getLetter
+      tags: [cases]
+      summary: Download a letter written from a case, on the letterhead
+      description: >
+        The letter to the national Panel is available only if the policy notifies the Panel of such reviews. It is a
+        covering letter if the review has a report; otherwise it includes names and verbatim reasons, which no other
+        letter does. Recorded in the access log.
+      parameters:
+        - { name: agency, in: query, description: "The recipient agency, if `letter` is `agency`.", schema: { type: string, maxLength: 200 } }
+        - { name: format, in: query, description: "The file format. The default is `word`.", schema: { type: string, enum: [word, pdf] } }
+      responses:
+        "200":
+          description: A Word document or PDF, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: step, in: path, required: true, description: A step that agencies answer., schema: { type: string, maxLength: 80 } }
+      - { name: agency, in: path, required: true, description: The id in the framework., schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReturn
+      tags: [cases]
+      summary: Get an agency's return, as a member of that agency
+      description: Other users cannot see the return until it is sent. Its answers are then in the journal.
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyReturn" }
+    post:
+      operationId: writeReturn
+      tags: [cases]
+      summary: Save, send or withdraw an agency's return
+      description: "`do` selects the operation. Maximum body size: 4 MB, because a chronology can have 5,000 entries."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReturnEntry" }
+            examples:
+              save:
+                summary: Save an answer
+                value: { do: save-return, answers: { what-is-known: Seen twice in March. } }
+              nothing:
+                summary: Send a nil return
+                value: { do: send-return, answer: nothing-held }
+      responses:
+        "200":
+          description: The updated state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyReturn" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listOwnTasks
+      tags: [cases]
+      summary: List the caller's private tasks across all cases
+      responses:
+        "200":
+          description: Incomplete tasks, soonest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OwnTasks" }
+  /partnerships/{partnership}/cases/{reference}/chronology:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getChronology
+      tags: [cases]
+      summary: Get the agencies' chronologies, merged in date order
+      description: Includes the returns that the caller can read, from every review in the case.
+      responses:
+        "200":
+          description: The events, earliest first. Undated events come last.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MergedChronology" }
+  /partnerships/{partnership}/cases/{reference}/chronology/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getChronologyDocument
+      tags: [cases]
+      summary: Download the merged chronology for Word
+      description: Recorded in the access log.
+      responses:
+        "200":
+          description: A Word document, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/chronology/excel:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getChronologyWorkbook
+      tags: [cases]
+      summary: Download the merged chronology for Excel
+      description: Recorded in the access log.
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/family:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getFamily
+      tags: [cases]
+      summary: Get the family and household of a case's subject
+      description: >
+        An agency that is asked for a return gets only names, relationships, dates of birth and addresses. To change
+        the family, record an entry: `add-relative`, `change-family-member` or `remove-relative`.
+      responses:
+        "200":
+          description: The people and details that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Family" }
+  /partnerships/{partnership}/cases/{reference}/family/genogram:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getGenogram
+      tags: [cases]
+      summary: Download the genogram
+      description: Not found if the caller can see no relative.
+      responses:
+        "200":
+          description: An SVG image, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+  /partnerships/{partnership}/cases/{reference}/notes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listOwnNotes
+      tags: [cases]
+      summary: List the caller's private notes on a case
+      description: >
+        Only the caller can read these notes, and they are not part of the audit trail. Erased answers are removed
+        from them. They are deleted when the case is erased, or a week after their author leaves the partnership.
+      responses:
+        "200":
+          description: Incomplete tasks, soonest first, then notes, newest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OwnNotes" }
+    post:
+      operationId: keepOwnNote
+      tags: [cases]
+      summary: Save a private note or task on a case
+      description: "Maximum body size: 128 kB."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/OwnNoteEntry" }
+            example: { text: Ring the school., by: "2026-01-16" }
+      responses:
+        "200":
+          description: The updated notes and tasks.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OwnNotes" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+  /partnerships/{partnership}/cases/{reference}/files:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listFilesOfCase
+      tags: [cases]
+      summary: List the files of a case and its steps, newest first
+      responses:
+        "200":
+          description: The files that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Files" }
+    post:
+      operationId: attachToCase
+      tags: [cases]
+      summary: Upload a file
+      description: |
+        The request body is the raw file, as sent by
+        `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"`. The file type is detected from
+        the content. The default size limit is 100 MB.
+      parameters:
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
+        - { name: review, in: query, description: "The review of the step that the file belongs to. Omit for a file on the case as a whole.", schema: { type: string } }
+        - { name: step, in: query, description: "The step that the file belongs to, or `referral`.", schema: { type: string } }
+        - { name: agency, in: query, description: "The agency, for a step that each involved agency answers.", schema: { type: string } }
+        - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version.", schema: { type: string } }
+        - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/matchReason"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "201":
+          description: The attached file. `Location` is its download URL.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AttachedFile" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/files/{file}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - name: file
+        in: path
+        required: true
+        description: The id of the file.
+        schema: { type: string }
+    get:
+      operationId: getFileOfCase
+      tags: [cases]
+      summary: Download a file
+      description: Recorded in the access log. A file that is still being scanned for viruses is not found.
+      responses:
+        "200":
+          description: The file, as a download with its own media type.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+    post:
+      operationId: requestReturns
+      tags: [cases]
+      summary: Request or chase agency returns, and learn who was emailed
+      description: |
+        Business unit only. `request-returns` adds any new organisations and contacts, asks the agencies and completes
+        the step that `requests` these returns, all in one transaction. `chase-returns` is refused if the service sends
+        email but can reach none of the agencies. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReturnRequest" }
+            examples:
+              request-returns:
+                summary: Ask an agency and a new school
+                value:
+                  do: request-returns
+                  agencies: [icb]
+                  organisations: [{ agency: education, name: Millbrook Primary School, contact: { name: Hannah Voss, address: hannah.voss@example.org } }]
+              chase-returns:
+                summary: Chase one agency
+                value: { do: chase-returns, agencies: [icb] }
+      responses:
+        "200":
+          description: Who was emailed, for each agency that was newly asked or was chased.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RequestReceipt" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: step, in: path, required: true, description: A step that agencies answer., schema: { type: string, maxLength: 80 } }
+      - { name: agency, in: path, required: true, description: The id in the framework., schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: importChronology
+      tags: [cases]
+      summary: Preview or import a chronology from a spreadsheet or Word table
+      description: >-
+        For the agency's own staff. The options are `replace` and `month-first`.
+        Without `save`, nothing changes. Repeating a request adds nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportRequest" }
+      responses:
+        "200":
+          description: What was imported, or would be.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HistoryImport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/agency-mails:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listAgencyMails
+      tags: [cases]
+      summary: Get when each agency was last emailed about its requests in a case
+      description: Business unit only. A manual reminder is recorded as the journal entry `agencies-asked`.
+      responses:
+        "200":
+          description: One item for each step and agency for which an email was sent.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyMails" }
+  /partnerships/{partnership}/cases/{reference}/declaration:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getDeclaration
+      tags: [cases]
+      summary: Get the names against which to declare interests
+      description: |
+        Available before the caller has made their declarations. The list is empty for a caller who is not a full
+        reader of the case. Recorded in the access log.
+      responses:
+        "200":
+          description: The names of the subject and their family.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DeclarationNames" }
+  /partnerships/{partnership}/cases/{reference}/notices:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listNotices
+      tags: [cases]
+      summary: List the notices that the caller must send now, with their email recipients
+      description: |
+        Send a notice with `send-notice`. The step is recorded as done once all the emails have been sent. If
+        `withoutAddress` or `byHand` lists other recipients, notify them yourself, then record the step with
+        `do-step`.
+      responses:
+        "200":
+          description: The notices, in framework order.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Notices" }
+  /partnerships/{partnership}/cases/{reference}/readings:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listReadings
+      tags: [cases]
+      summary: Get a case's access log, newest first to the minute
+      description: |
+        Business unit and scrutineers only. Repeated access to the same item by the same user within a minute is one
+        row. Case lists are not logged.
+      parameters:
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of granted and denied accesses.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Readings" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/readings:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listReadingsOfPartnership
+      tags: [people]
+      summary: Get the access log for partnership data outside cases
+      description: |
+        Covers statistics, audit samples, the people journal and users denied access because they have no role in the
+        partnership, newest first. Business unit and scrutineers only.
+      parameters:
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of granted and denied accesses.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Readings" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/{businessItem}/papers:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - { name: businessItem, in: path, required: true, description: "The id of an item of business.", schema: { type: string } }
+    get:
+      operationId: listPapersOfItem
+      tags: [meetings]
+      summary: List an item's papers, newest first
+      responses:
+        "200":
+          description: The files that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Files" }
+    post:
+      operationId: attachToItem
+      tags: [meetings]
+      summary: Upload a file
+      description: |
+        The request body is the raw file, as sent by
+        `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"`. The file type is detected from
+        the content. The default size limit is 100 MB.
+      parameters:
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
+        - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/matchReason"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "201":
+          description: The attached file. `Location` is its download URL.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AttachedFile" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/{businessItem}/papers/{file}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - { name: businessItem, in: path, required: true, description: "The id of an item of business.", schema: { type: string } }
+      - name: file
+        in: path
+        required: true
+        description: The id of the file.
+        schema: { type: string }
+    get:
+      operationId: getPaperOfItem
+      tags: [meetings]
+      summary: Download a file
+      description: Recorded in the access log. A file that is still being scanned for viruses is not found.
+      responses:
+        "200":
+          description: The file, as a download with its own media type.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/files:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: listFilesOfMeeting
+      tags: [meetings]
+      summary: List a meeting's files, newest first
+      responses:
+        "200":
+          description: The files that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Files" }
+    post:
+      operationId: attachToMeeting
+      tags: [meetings]
+      summary: Upload a file
+      description: |
+        The request body is the raw file, as sent by
+        `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"`. The file type is detected from
+        the content. The default size limit is 100 MB.
+      parameters:
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
+        - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/matchReason"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "201":
+          description: The attached file. `Location` is its download URL.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AttachedFile" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/files/{file}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - name: file
+        in: path
+        required: true
+        description: The id of the file.
+        schema: { type: string }
+    get:
+      operationId: getFileOfMeeting
+      tags: [meetings]
+      summary: Download a file
+      description: Recorded in the access log. A file that is still being scanned for viruses is not found.
+      responses:
+        "200":
+          description: The file, as a download with its own media type.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+
+components:
+  schemas:
+    ReturnRequest:
+      oneOf:
+        - $ref: "#/components/schemas/RequestReturns"
+        - $ref: "#/components/schemas/ChaseReturns"
+      discriminator:
+        propertyName: do
+        mapping:
+          request-returns: "#/components/schemas/RequestReturns"
+          chase-returns: "#/components/schemas/ChaseReturns"
+    RequestReturns:
+      type: object
+      description: Asks agencies for their returns. `dueBy` is for a step whose due date is set case by case.
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [request-returns] }
+        agencies: { type: array, maxItems: 100, description: Ids of agencies and organisations., items: { type: string, maxLength: 200 } }
+        organisations:
+          type: array
+          description: Organisations to add to the directory and ask.
+          items:
+            type: object
+            required: [agency, name]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              name: { type: string, maxLength: 120 }
+              location: { type: string, maxLength: 60 }
+              mailbox: { type: string, maxLength: 200 }
+              telephone: { type: string, maxLength: 200 }
+              contact: { $ref: "#/components/schemas/NewContact" }
+        contacts:
+          type: array
+          description: Known people to set as contacts for this case.
+          items:
+            type: object
+            required: [agency, person]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              person: { type: string, maxLength: 80 }
+        newContacts:
+          type: array
+          description: Contacts given by email address. Anyone new to the partnership is invited.
+          items:
+            type: object
+            required: [agency, name, address]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              name: { type: string, maxLength: 200 }
+              address: { type: string, maxLength: 200 }
+              telephone: { type: string, maxLength: 200 }
+        message: { type: string, maxLength: 20000, description: Shown with the return form and never emailed. }
+        dueBy: { $ref: "#/components/schemas/GivenDay" }
+        deadlines:
+          type: array
+          description: Different due dates for individual agencies. They need `why`.
+          items:
+            type: object
+            required: [agency, until]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              until: { $ref: "#/components/schemas/GivenDay" }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        why: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    ChaseReturns:
+      type: object
+      description: Reminds agencies whose returns are outstanding.
+      required: [do, agencies]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [chase-returns] }
+        agencies: { type: array, maxItems: 100, description: Ids of agencies and organisations., items: { type: string, maxLength: 200 } }
+        newContacts:
+          type: array
+          description: Contacts given by email address. Anyone new to the partnership is invited.
+          items:
+            type: object
+            required: [agency, name, address]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              name: { type: string, maxLength: 200 }
+              address: { type: string, maxLength: 200 }
+              telephone: { type: string, maxLength: 200 }
+    RequestReceipt:
+      x-record: org.candour.api.cases.returns.RequestReceiptResponse
+      properties:
+        repeated: { description: "The idempotency key was used before, so nothing was done and the other fields are empty." }
+        emailsSent: { description: "False without a mail server, and in a sandbox." }
+        waiting: { description: "The step is not open yet, so the request goes out later." }
+        links: { description: Invitation links to pass on. They are returned only once. }
+    RequestDelivery:
+      x-record: org.candour.api.cases.returns.RequestReceiptResponse$DeliveryResponse
+      properties:
+        reached: { description: Whether any email goes to the agency. }
+        emailed: { description: The names of those emailed the request or reminder. }
+        invited: { description: The names of those emailed an invitation. }
+        mailbox: { description: "The team mailbox, if it is emailed." }
+        contacts: { description: Who can respond for the agency. }
+        inviteeNeedsAccess: { description: Whether an invitee must be added with `take-part` once they accept. }
+    RequestInvitation:
+      x-record: org.candour.api.cases.returns.RequestReceiptResponse$LinkResponse
+    AgencyMails:
+      x-record: org.candour.api.cases.returns.AgencyMailsResponse
+    AgencyMail:
+      x-record: org.candour.api.cases.returns.AgencyMailsResponse$LastMail
+    Notices:
+      x-record: org.candour.api.cases.NoticesResponse
+    Notice:
+      x-record: org.candour.api.cases.NoticesResponse$Notice
+      properties:
+        review: { description: Absent for a case duty. }
+        name: { description: The step's name in the framework. }
+        says: { description: What the email says the notice is about. }
+        to: { type: array, description: The email recipients., items: { $ref: "#/components/schemas/Unreached" } }
+        withoutAddress: { type: array, description: Recipients who have no work email address., items: { $ref: "#/components/schemas/Unreached" } }
+        byHand: { description: "Other recipients, who must be notified outside the service." }
+        told: { type: array, description: "Recipients already emailed, if others remain to be notified.", items: { $ref: "#/components/schemas/Unreached" } }
+    NoticeOnItsWay:
+      x-record: org.candour.api.cases.NoticesResponse$Sent
+      description: A notice that was sent but has not reached all recipients.
+      properties:
+        waits: { type: array, description: Recipients for whom delivery is pending., items: { $ref: "#/components/schemas/Unreached" } }
+        failed: { type: array, description: Recipients for whom delivery failed. These need manual follow-up., items: { $ref: "#/components/schemas/Unreached" } }
+    ReferralForms:
+      x-record: org.candour.api.cases.ReferralFormsResponse
+      properties:
+        framework: { description: The policy version. }
+        agencies: { type: array, description: The agencies on whose behalf the caller may refer., items: { $ref: "#/components/schemas/StepOutcome" } }
+    ReferralForm:
+      x-record: org.candour.api.cases.ReferralFormsResponse$FormResponse
+      properties:
+        until: { description: The last day on which a referral may be received. }
+    ReferralAsk:
+      x-record: org.candour.api.cases.ReferralFormsResponse$AskedResponse
+      properties:
+        needed: { description: "Whether an answer is required when the question applies." }
+    TurnsOn:
+      x-record: org.candour.api.cases.ReferralFormsResponse$ConditionResponse
+      description: The condition under which an item applies.
+      properties:
+        facts: { description: The facts that the condition uses. }
+    AccessRequest:
+      type: object
+      required: [reference, reason]
+      additionalProperties: false
+      properties:
+        reference: { type: string, maxLength: 200 }
+        reason: { type: string, maxLength: 20000 }
+    AccessAsked:
+      x-record: org.candour.api.cases.access.AccessRequestsResource$Asked
+    AccessSaid:
+      x-record: org.candour.api.cases.access.CaseAccessResource$AccessRecorded
+      properties:
+        open: { description: Whether the caller still has access to the case. }
+    Access:
+      x-record: org.candour.api.cases.access.CaseAccessResponse
+      properties:
+        answers: { description: Whether the caller handles access requests. }
+        declares: { description: Whether the caller may declare conflicts of interest for others. }
+        agencies:
+          description: |
+            The representatives of each agency involved in the case. An agency contact sees only their own agency.
+    AccessAgency:
+      x-record: org.candour.api.cases.access.CaseAccessResponse$AgencyPart
+      properties:
+        people: { description: "The named representatives, with the contact first." }
+        standIns: { description: The people who act for the agency while it has no contact. }
+    AccessNamed:
+      x-record: org.candour.api.cases.access.CaseAccessResponse$Named
+      properties:
+        telephone: { description: Business unit only. }
+        coveredBy: { description: Who covers for them today. }
+        coveredUntil: { description: The last day of the cover. }
+    AccessReader:
+      x-record: org.candour.api.cases.access.CaseAccessResponse$Reader
+      properties:
+        grounds: { description: "The reasons for access, as text." }
+        until: { description: The last day of access granted on request. }
+    AccessWaiting:
+      x-record: org.candour.api.cases.access.CaseAccessResponse$Request
+    AccessExcluded:
+      x-record: org.candour.api.cases.access.CaseAccessResponse$Excluded
+    Cases:
+      x-record: org.candour.api.cases.CaseListResponse
+      properties:
+        mark: { description: "The change feed cursor. Send it as `since` to get the changes after this response." }
+        more: { description: "With `since`: whether more changes are available now." }
+    ToRefer:
+      type: object
+      additionalProperties: false
+      properties:
+        facts: { $ref: "#/components/schemas/AnswerMap" }
+        relatives: { type: array, maxItems: 60, items: { $ref: "#/components/schemas/ReferredRelative" } }
+    FoundCases:
+      x-record: org.candour.api.cases.CaseSearchResponse
+      properties:
+        meetings: { description: Meetings whose general notes or file names match. }
+        notSearched: { description: "A description of what the search excludes. Empty for a look-up by reference." }
+    SearchPaging:
+      x-record: org.candour.api.cases.CaseSearchResponse$Paging
+      description: Absent when all results are returned at once.
+      properties:
+        more: { description: "Whether more cases match than were counted. At least 1,000 are counted." }
+    FoundCase:
+      x-record: org.candour.api.cases.CaseSearchResponse$Row
+      properties:
+        initials: { description: The initials of the case's subject. }
+        place: { description: The sequence number of the matching entry. Absent for a match on reference or name. }
+        entry: { description: A description of that entry. }
+        foundIn: { description: Where the text was found. }
+    CaseRow:
+      x-record: org.candour.api.cases.CaseListResponse$Row
+      properties:
+        status: { description: "open, concluded or opened-by-mistake." }
+        reviews: { description: The reviews whose progress the caller may see. }
+    ReviewSummary:
+      x-record: org.candour.api.cases.ReviewProgressResponse
+      properties:
+        stage: { description: Absent if the review is completed or its framework has no stages. }
+        outcome: { description: The id of the option that was decided. }
+        returnsRequested: { description: The number of agencies in the latest request for returns. }
+        phase: { description: "What the review has become, such as a practice review that is being drafted." }
+    Registers:
+      x-record: org.candour.api.cases.matters.RegistersResponse
+    RegisterSummary:
+      x-record: org.candour.api.cases.matters.RegistersResponse$Summary
+      properties:
+        open: { type: integer, description: How many have a step outstanding. }
+        total: { type: integer }
+    Register:
+      x-record: org.candour.api.cases.matters.RegisterResponse
+      properties:
+        columns: { description: The ids of the questions that the register page shows. }
+    Matter:
+      x-record: org.candour.api.cases.matters.RegisterResponse$MatterResponse
+      properties:
+        direction: { description: Absent until it has been scored twice. }
+        openActions: { type: integer }
+    MatterScore:
+      x-record: org.candour.api.cases.matters.RegisterResponse$ScoreResponse
+    NewMatter:
+      type: object
+      required: [answers]
+      additionalProperties: false
+      properties:
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        basis: { $ref: "#/components/schemas/Basis" }
+        happened: { $ref: "#/components/schemas/GivenWhen" }
+        why: { type: string, maxLength: 20000 }
+    Referral:
+      type: object
+      required: [type, agency]
+      additionalProperties: false
+      properties:
+        type: { type: string, maxLength: 200, description: The id of a review type in the framework. }
+        agency: { type: string, maxLength: 200, description: The id of the referring agency. }
+        facts: { $ref: "#/components/schemas/AnswerMap" }
+        subject: { $ref: "#/components/schemas/FamilyDetails" }
+        relatives:
+          type: array
+          maxItems: 60
+          description: The family and household. They get ids in order, from `relative-1`, and each may be related to an earlier one.
+          items: { $ref: "#/components/schemas/ReferredRelative" }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        basis: { $ref: "#/components/schemas/Basis" }
+        happened: { $ref: "#/components/schemas/GivenWhen" }
+        why: { type: string, maxLength: 20000 }
+    CaseEntry:
+      description: A case operation, selected by `do`.
+      oneOf:
+        - $ref: "#/components/schemas/OpenReview"
+        - $ref: "#/components/schemas/RecordFacts"
+        - $ref: "#/components/schemas/NameAgencies"
+        - $ref: "#/components/schemas/AskAgencies"
+        - $ref: "#/components/schemas/RemindAgencies"
+        - $ref: "#/components/schemas/SendNotice"
+        - $ref: "#/components/schemas/AgreeActions"
+        - $ref: "#/components/schemas/AnswerRecommendation"
+        - $ref: "#/components/schemas/SetMeasure"
+        - $ref: "#/components/schemas/BookImpactCheck"
+        - $ref: "#/components/schemas/RecordImpact"
+        - $ref: "#/components/schemas/NameFamilyContact"
+        - $ref: "#/components/schemas/AddPractitioner"
+        - $ref: "#/components/schemas/ChangeContactDetails"
+        - $ref: "#/components/schemas/RecordContact"
+        - $ref: "#/components/schemas/NoteContact"
+        - $ref: "#/components/schemas/MakePromise"
+        - $ref: "#/components/schemas/ClosePromise"
+        - $ref: "#/components/schemas/ChangeAction"
+        - $ref: "#/components/schemas/AnswerAction"
+        - $ref: "#/components/schemas/RemindActions"
+        - $ref: "#/components/schemas/DoStep"
+        - $ref: "#/components/schemas/PlanDay"
+        - $ref: "#/components/schemas/Decide"
+        - $ref: "#/components/schemas/Endorse"
+        - $ref: "#/components/schemas/Extend"
+        - $ref: "#/components/schemas/RaiseDisagreement"
+        - $ref: "#/components/schemas/EscalateDisagreement"
+        - $ref: "#/components/schemas/SettleDisagreement"
+        - $ref: "#/components/schemas/AddRelative"
+        - $ref: "#/components/schemas/ChangeFamilyMember"
+        - $ref: "#/components/schemas/RemoveRelative"
+        - $ref: "#/components/schemas/NoteScrutiny"
+        - $ref: "#/components/schemas/AnswerChallenge"
+        - $ref: "#/components/schemas/Agree"
+        - $ref: "#/components/schemas/AnswerRecord"
+        - $ref: "#/components/schemas/SetAside"
+        - $ref: "#/components/schemas/Correct"
+        - $ref: "#/components/schemas/Erase"
+      discriminator:
+        propertyName: do
+        mapping:
+          open-review: "#/components/schemas/OpenReview"
+          record-facts: "#/components/schemas/RecordFacts"
+          name-agencies: "#/components/schemas/NameAgencies"
+          ask-agencies: "#/components/schemas/AskAgencies"
+          remind-agencies: "#/components/schemas/RemindAgencies"
+          send-notice: "#/components/schemas/SendNotice"
+          agree-actions: "#/components/schemas/AgreeActions"
+          answer-recommendation: "#/components/schemas/AnswerRecommendation"
+          set-measure: "#/components/schemas/SetMeasure"
+          book-impact-check: "#/components/schemas/BookImpactCheck"
+          record-impact: "#/components/schemas/RecordImpact"
+          name-family-contact: "#/components/schemas/NameFamilyContact"
+          add-practitioner: "#/components/schemas/AddPractitioner"
+          change-contact-details: "#/components/schemas/ChangeContactDetails"
+          record-contact: "#/components/schemas/RecordContact"
+          note-contact: "#/components/schemas/NoteContact"
+          make-promise: "#/components/schemas/MakePromise"
+          close-promise: "#/components/schemas/ClosePromise"
+          change-action: "#/components/schemas/ChangeAction"
+          answer-action: "#/components/schemas/AnswerAction"
+          remind-actions: "#/components/schemas/RemindActions"
+          do-step: "#/components/schemas/DoStep"
+          plan-day: "#/components/schemas/PlanDay"
+          decide: "#/components/schemas/Decide"
+          endorse: "#/components/schemas/Endorse"
+          extend: "#/components/schemas/Extend"
+          raise-disagreement: "#/components/schemas/RaiseDisagreement"
+          escalate-disagreement: "#/components/schemas/EscalateDisagreement"
+          settle-disagreement: "#/components/schemas/SettleDisagreement"
+          add-relative: "#/components/schemas/AddRelative"
+          change-family-member: "#/components/schemas/ChangeFamilyMember"
+          remove-relative: "#/components/schemas/RemoveRelative"
+          note-scrutiny: "#/components/schemas/NoteScrutiny"
+          answer-challenge: "#/components/schemas/AnswerChallenge"
+          agree: "#/components/schemas/Agree"
+          answer-record: "#/components/schemas/AnswerRecord"
+          set-aside: "#/components/schemas/SetAside"
+          correct: "#/components/schemas/Correct"
+          erase: "#/components/schemas/Erase"
+    OpenReview:
+      description: Opens another review in the case, with any additional facts.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, type, agency]
+          properties:
+            do: { type: string, enum: [open-review] }
+            type: { type: string, maxLength: 200 }
+            agency: { type: string, maxLength: 200 }
+            facts: { $ref: "#/components/schemas/AnswerMap" }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    RecordFacts:
+      description: Records facts, or that they are not known.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, facts]
+          properties:
+            do: { type: string, enum: [record-facts] }
+            facts: { $ref: "#/components/schemas/AnswerMap" }
+    NameAgencies:
+      description: Names the agencies that are asked for information.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, agencies]
+          properties:
+            do: { type: string, enum: [name-agencies] }
+            review: { type: string, maxLength: 200 }
+            agencies: { type: array, minItems: 1, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
+    AskAgencies:
+      description: |
+        Requests agency returns for a step. Each new agency is added to the review and its contact is emailed. A
+        different deadline requires `why`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step]
+          properties:
+            do: { type: string, enum: [ask-agencies] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            agencies: { type: array, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
+            contacts:
+              type: array
+              description: The contact for each agency in this case.
+              items: { $ref: "#/components/schemas/AgencyContact" }
+            words: { type: string, maxLength: 20000, description: "Text added to the policy's questions. It is never emailed." }
+            days:
+              type: array
+              description: The due dates of agencies with a different deadline.
+              items: { $ref: "#/components/schemas/AgencyDay" }
+    AgencyContact:
+      type: object
+      required: [agency, person]
+      properties:
+        agency: { type: string, maxLength: 200 }
+        person: { type: string, minLength: 1, maxLength: 80 }
+    AgencyDay:
+      type: object
+      required: [agency, until]
+      properties:
+        agency: { type: string, maxLength: 200 }
+        until: { $ref: "#/components/schemas/GivenDay" }
+    AgreeActions:
+      description: Records a review's recommendation and its actions. Either can be omitted.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review]
+          properties:
+            do: { type: string, enum: [agree-actions] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200, description: "The step that they came from, if the framework has one." }
+            recommendation: { type: string, maxLength: 200, description: An existing recommendation. }
+            recommends: { type: string, maxLength: 20000, description: "The text of a new recommendation." }
+            how: { type: string, maxLength: 20000, description: "How practice should change. From 2026-12-26, required with `recommends` if the framework has `each says how`." }
+            actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
+    AnswerRecommendation:
+      description: "Records the partnership's response to a recommendation. The latest applies. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, recommendation, response]
+          properties:
+            do: { type: string, enum: [answer-recommendation] }
+            recommendation: { type: string, maxLength: 200 }
+            response: { type: string, enum: [accepted, not-accepted, met-another-way, superseded] }
+            reason: { type: string, maxLength: 20000, description: "Required unless it is accepted." }
+            supersededBy: { type: string, maxLength: 200, description: The recommendation that replaces it. }
+    SetMeasure:
+      description: "Adds or replaces an action's measure of success. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, measure]
+          properties:
+            do: { type: string, enum: [set-measure] }
+            action: { type: string, maxLength: 200 }
+            measure: { type: string, maxLength: 20000, description: "How success will be measured." }
+    BookImpactCheck:
+      description: "Sets the date and method of a completed action's impact check. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, "on", method]
+          properties:
+            do: { type: string, enum: [book-impact-check] }
+            action: { type: string, maxLength: 200 }
+            "on": { $ref: "#/components/schemas/GivenDay" }
+            method: { type: string, maxLength: 20000, description: "For example, an audit of ten case files." }
+    RecordImpact:
+      description: "Records whether a completed action changed practice. `too-early` needs the date of the next check. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, result, evidence]
+          properties:
+            do: { type: string, enum: [record-impact] }
+            action: { type: string, maxLength: 200 }
+            result: { type: string, enum: [improved, unchanged, too-early] }
+            evidence: { type: string, maxLength: 20000, description: "What the check found." }
+            next: { $ref: "#/components/schemas/GivenDay" }
+    NameFamilyContact:
+      description: "Names the person who leads contact with the family, which gives them access to the case. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [name-family-contact] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+    AddPractitioner:
+      description: "Adds a practitioner, who gains no access. Ids are given in order, from `practitioner-1`."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, details]
+          properties:
+            do: { type: string, enum: [add-practitioner] }
+            details: { $ref: "#/components/schemas/PersonContactDetails" }
+    ChangeContactDetails:
+      description: "Changes the given contact details of a person, and keeps the others."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, details]
+          properties:
+            do: { type: string, enum: [change-contact-details] }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            details: { $ref: "#/components/schemas/PersonContactDetails" }
+    RecordContact:
+      description: "Records, for one person, a step that is repeated for each family member or practitioner."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step, member, outcome]
+          properties:
+            do: { type: string, enum: [record-contact] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            outcome: { type: string, enum: [done, declined, not-reached, not-attempted] }
+            note: { type: string, maxLength: 20000, description: "What was said or done. For `not-attempted`, the reason is required." }
+    NoteContact:
+      description: "Notes a call, visit or letter that belongs to no step."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, note]
+          properties:
+            do: { type: string, enum: [note-contact] }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            note: { type: string, maxLength: 20000, description: "What was said or done." }
+    MakePromise:
+      description: "Records a promise to a member of the family. Ids are given in order, from `promise-1`."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, text, due]
+          properties:
+            do: { type: string, enum: [make-promise] }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            text: { type: string, maxLength: 20000, description: "What was promised." }
+            due: { $ref: "#/components/schemas/GivenDay" }
+    ClosePromise:
+      description: "Closes a promise to the family."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, promise, note]
+          properties:
+            do: { type: string, enum: [close-promise] }
+            promise: { type: string, maxLength: 200 }
+            note: { type: string, maxLength: 20000, description: "What was done about it." }
+    PersonContactDetails:
+      type: object
+      description: |
+        Details by id, in the same format as a case's facts. `{"notKnown": true}` clears one.
+
+        - Family: `telephone`, `email`, `postal-address`, `preferences`, `advocate`, `language`, `safety-warning`, `date-to-avoid`.
+        - Practitioners: `name` (required), `role`, `organisation`, `telephone`, `email`.
+        - Both: `left-out`, the reason why no contact with them is owed.
+      additionalProperties: true
+    ChangeAction:
+      description: Changes an action's owner or due date.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, agency, by, reason]
+          properties:
+            do: { type: string, enum: [change-action] }
+            action: { type: string, maxLength: 200 }
+            agency: { type: string, maxLength: 200 }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            by: { $ref: "#/components/schemas/GivenDay" }
+            reason: { type: string, maxLength: 20000 }
+    AnswerAction:
+      description: Signs off an action's progress report, or reopens the action and states what remains to be done.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action]
+          properties:
+            do: { type: string, enum: [answer-action] }
+            action: { type: string, maxLength: 200 }
+            accepts: { type: boolean, default: false }
+            text: { type: string, maxLength: 20000 }
+    RemindActions:
+      description: Emails a reminder to the owners of these actions and records it in the journal.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, actions]
+          properties:
+            do: { type: string, enum: [remind-actions] }
+            actions: { type: array, minItems: 1, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
+    OwnNotes:
+      x-record: org.candour.api.cases.notes.PrivateNotesResponse
+    OwnNote:
+      x-record: org.candour.api.cases.notes.PrivateNotesResponse$NoteResponse
+      properties:
+        note: { description: The note's id. }
+        by: { description: "The due date, if the note is a task." }
+    OwnTasks:
+      x-record: org.candour.api.cases.notes.PrivateTasksResponse
+    OwnTask:
+      x-record: org.candour.api.cases.notes.PrivateTasksResponse$TaskResponse
+      properties:
+        reference: { description: The case. }
+        note: { description: The note's id within the case. }
+    OwnNoteEntry:
+      type: object
+      additionalProperties: false
+      properties:
+        note: { type: string, maxLength: 40, description: "The id of the note to replace, or a client-generated id. Omit to create a new note." }
+        text: { type: string, maxLength: 10000, description: "Empty text deletes the note." }
+        by: { $ref: "#/components/schemas/GivenDay" }
+        done: { type: boolean, default: false }
+    RemindAgencies:
+      description: Emails a reminder to the contacts of agencies with outstanding returns and records it in the journal.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step, agencies]
+          properties:
+            do: { type: string, enum: [remind-agencies] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            agencies: { type: array, minItems: 1, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
+    ReturnEntry:
+      description: An operation on an agency's return, selected by `do`.
+      oneOf:
+        - $ref: "#/components/schemas/SaveReturn"
+        - $ref: "#/components/schemas/SendReturn"
+        - $ref: "#/components/schemas/AskForWord"
+        - $ref: "#/components/schemas/HandBackReturn"
+        - $ref: "#/components/schemas/TakeBackReturn"
+      discriminator:
+        propertyName: do
+        mapping:
+          save-return: "#/components/schemas/SaveReturn"
+          send-return: "#/components/schemas/SendReturn"
+          ask-for-word: "#/components/schemas/AskForWord"
+          hand-back-return: "#/components/schemas/HandBackReturn"
+          take-back-return: "#/components/schemas/TakeBackReturn"
+    SaveReturn:
+      description: Saves draft answers, which only the agency can see. Blank text removes an answer.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, answers]
+          properties:
+            do: { type: string, enum: [save-return] }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+            seen: { type: object, additionalProperties: { type: integer }, description: "The `seen` value last read for each saved answer, keyed by id. If a colleague has since changed one, nothing is recorded and the response is 412." }
+    SendReturn:
+      description: Sends the return. Only `answers` is submitted, and the saved draft is cleared.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [send-return] }
+            answer: { type: string, maxLength: 200, description: "The chosen response, if the framework lists responses." }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+            seen: { type: object, additionalProperties: { type: integer }, description: "The `seen` value last read for each saved answer, keyed by id. If a colleague has since changed one, nothing is recorded and the response is 412." }
+    AskForWord:
+      description: |
+        Asks a manager of the agency for approval, if the policy requires it. The manager sends the return with
+        `send-return`, or hands it back.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, manager]
+          properties:
+            do: { type: string, enum: [ask-for-word] }
+            manager: { type: string, maxLength: 80, description: "The `person` id of one of the return's `colleagues`." }
+            answer: { type: string, maxLength: 200, description: "The agency's proposed response, if the framework lists responses." }
+            seen: { type: object, additionalProperties: { type: integer }, description: "As for sending the return." }
+    HandBackReturn:
+      description: Hands the return back to its author. For the manager who was asked to approve it.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, reason]
+          properties:
+            do: { type: string, enum: [hand-back-return] }
+            reason: { type: string, maxLength: 20000, description: The changes required. }
+    TakeBackReturn:
+      description: Withdraws a sent return, provided that the decision makers have not read it. The journal still shows that it was sent.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [take-back-return] }
+    DoStep:
+      description: Records a duty as done.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step]
+          properties:
+            do: { type: string, enum: [do-step] }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
+            step: { type: string, maxLength: 200 }
+            agency: { type: string, maxLength: 200, description: "The agency, if each involved agency owes the duty." }
+            answer: { type: string, maxLength: 200, description: "The chosen response, if the framework lists responses." }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    SendNotice:
+      description: |
+        Emails a notice that the framework requires to all its recipients. The step is recorded as done once all the
+        emails have been sent.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step]
+          properties:
+            do: { type: string, enum: [send-notice] }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
+            step: { type: string, maxLength: 200 }
+    PlanDay:
+      description: |
+        Sets or changes a step's planned date, and any deadlines counted back from it. A date that a rule blocks, or
+        that is too early, is refused. A late date requires a reason.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step, "on"]
+          properties:
+            do: { type: string, enum: [plan-day] }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
+            step: { type: string, maxLength: 200 }
+            "on": { $ref: "#/components/schemas/GivenWhen" }
+    Decide:
+      description: Records a post holder's decision. A body decides at its meeting instead. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step, option]
+          properties:
+            do: { type: string, enum: [decide] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            option: { type: string, maxLength: 200 }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    Endorse:
+      description: |
+        Responds to another party's decision. One member cannot respond for a body: each member sends `agree`, or the
+        body decides at a meeting. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step, outcome]
+          properties:
+            do: { type: string, enum: [endorse] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            outcome: { type: string, maxLength: 200 }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    Extend:
+      description: |
+        Extends a rule's time limit to the end of a given day. If a body grants the extension, each member sends
+        `agree`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step, rule, until, reason]
+          properties:
+            do: { type: string, enum: [extend] }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
+            step: { type: string, maxLength: 200 }
+            rule: { type: string, maxLength: 200 }
+            until: { $ref: "#/components/schemas/GivenDay" }
+            reason: { type: string, maxLength: 20000 }
+    RaiseDisagreement:
+      description: Records that the decision makers disagree, and escalates the question.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step, reason]
+          properties:
+            do: { type: string, enum: [raise-disagreement] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            reason: { type: string, maxLength: 20000 }
+    EscalateDisagreement:
+      description: |
+        Escalates a disagreement to the next level, whose number is the option in the offer. A body escalates at its
+        meeting instead, with `disagree-on-item`. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step, rung, reason]
+          properties:
+            do: { type: string, enum: [escalate-disagreement] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            rung: { type: integer, minimum: 1, description: "The target escalation level, starting at 1." }
+            reason: { type: string, maxLength: 20000 }
+    AddRelative:
+      description: Adds a relative or member of the household, up to 60. Business unit only. Ids are given in order, from `relative-1`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, details]
+          properties:
+            do: { type: string, enum: [add-relative] }
+            details: { $ref: "#/components/schemas/FamilyDetails" }
+    ChangeFamilyMember:
+      description: Changes the given details of a relative or of the subject, and keeps the others. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, details]
+          properties:
+            do: { type: string, enum: [change-family-member] }
+            member: { type: string, maxLength: 200, description: "A relative's id, or `subject`." }
+            details: { $ref: "#/components/schemas/FamilyDetails" }
+    RemoveRelative:
+      description: Removes a relative from the family. Their details stay in the journal until erased. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [remove-relative] }
+            member: { type: string, maxLength: 200 }
+    FamilyDetails:
+      type: object
+      description: |
+        Details of a person, with values as in `AnswerMap`. `{"notKnown": true}` clears one. A relative needs a name
+        or a relationship. The subject has only `address`, `sex`, `ethnicity`, `disability` and `note`, without any
+        that the framework asks for as a fact.
+
+        - `name`, `also-known-as`, `address`, `disability`, `note`: a line of text.
+        - `relationship`, `second-relationship`: mother, father, parent, sister, brother, sibling,
+          maternal-half-sibling, paternal-half-sibling, mothers-partner, fathers-partner, maternal-grandmother,
+          maternal-grandfather, paternal-grandmother, paternal-grandfather, daughter, son, child, spouse, partner,
+          former-partner, carer, other-relative or unrelated.
+        - `related-to`, `second-related-to`: the id of the person to whom they have that relationship. The default is
+          `subject`.
+        - `born`, `died-on`: a full or partial date. For an unborn baby, `born` is the due date.
+        - `status`: living, unborn or died. `sex`: female, male or other.
+        - `ethnicity`: bangladeshi, chinese, indian, pakistani, other-asian, african, caribbean, other-black,
+          white-and-asian, white-and-black-african, white-and-black-caribbean, other-mixed, white-british,
+          white-irish, gypsy-or-irish-traveller, roma, other-white, arab or other.
+        - `household`, `do-not-contact`: true or false.
+      additionalProperties: true
+      example: { name: Leanne Hartwell, relationship: mother, born: "1999-06-02", household: true }
+    ReferredRelative:
+      type: object
+      required: [details]
+      additionalProperties: false
+      properties:
+        details: { $ref: "#/components/schemas/FamilyDetails" }
+    Family:
+      x-record: org.candour.api.cases.family.FamilyResponse
+    FamilyMember:
+      x-record: org.candour.api.cases.family.FamilyResponse$Member
+      properties:
+        member: { description: The person's id within the case. }
+        name: { description: "Their name, or a description if it is not known." }
+        relationship: { description: "Their relationship to the subject, as text." }
+    MergedChronology:
+      x-record: org.candour.api.cases.family.ChronologyResponse
+      properties:
+        headline: { description: "How long before the incident the subject was last seen, or else the totals." }
+        complete: { description: Whether the caller can read every chronology that has been sent. }
+    MergedChronologyEvent:
+      x-record: org.candour.api.cases.family.ChronologyResponse$Event
+      properties:
+        agency: { description: The id of the agency or named organisation. }
+        earliestDay: { description: "The date, or the first possible day of a partial date." }
+        date: { description: The date as text. }
+        comments: { description: "The policy's own columns, each with its heading." }
+        subjectSeen: { description: Absent if the agency did not say. }
+        mentions: { description: The ids of the family members whose first name is in the text. }
+    GenogramOmission:
+      x-record: org.candour.api.cases.family.FamilyResponse$Omission
+      description: A person or relationship that the genogram does not show.
+    NoteScrutiny:
+      description: Records a scrutineer's comment on a case. It is not binding, but a challenge asks for a response.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, note, text]
+          properties:
+            do: { type: string, enum: [note-scrutiny] }
+            note: { type: string, enum: [observation, challenge, finding] }
+            text: { type: string, maxLength: 20000 }
+    AnswerChallenge:
+      description: Responds to a scrutineer's challenge. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, place, text]
+          properties:
+            do: { type: string, enum: [answer-challenge] }
+            place: { type: integer, format: int64, minimum: 1, description: The sequence number of the challenge's entry. }
+            text: { type: string, maxLength: 20000 }
+    SettleDisagreement:
+      description: |
+        Settles a disagreement with one of the options, as the holder of the post that it was escalated to. A body
+        settles it at a meeting instead: add it to the agenda and send `decide-item`. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, step, option]
+          properties:
+            do: { type: string, enum: [settle-disagreement] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            option: { type: string, maxLength: 200 }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    Agree:
+      description: |
+        Records one member's agreement to a body's endorsement, extension or settlement of a disagreement. It takes
+        effect once as many members have agreed as the body's rule requires. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step, act, to]
+          properties:
+            do: { type: string, enum: [agree] }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
+            step: { type: string, maxLength: 200 }
+            act: { type: string, enum: [endorse, extend, settle] }
+            to: { type: string, maxLength: 200, description: "The outcome, the option, or the rule of the limit to extend." }
+            until: { $ref: "#/components/schemas/GivenDay" }
+            reason: { type: string, maxLength: 20000, description: The reason for the extension. }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    AnswerRecord:
+      description: |
+        Confirms or disputes an entry's record of a meeting. For anyone recorded as present. From the meeting's chair
+        or the business unit, `right` confirms a member's entry, which then takes effect.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, place, answer]
+          properties:
+            do: { type: string, enum: [answer-record] }
+            place: { type: integer, format: int64, minimum: 1, description: The sequence number of the entry that is based on the meeting. }
+            answer: { type: string, enum: [right, confirmed, not-there, voted-otherwise] }
+            text: { type: string, maxLength: 20000 }
+    SetAside:
+      description: |
+        Marks the case as opened by mistake or as a duplicate. It stays in the audit trail, has no further tasks and
+        is excluded from statistics. Business unit only. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, reason]
+          properties:
+            do: { type: string, enum: [set-aside] }
+            instead: { type: string, maxLength: 200, description: "For a duplicate, the reference of the other case." }
+            reason: { type: string, maxLength: 20000 }
+    Correct:
+      description: |
+        Corrects an earlier entry. `field` is a fact or question, `happened` with the correct date or time as `value`,
+        or `withdrawn` with no value. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, place, field]
+          properties:
+            do: { type: string, enum: [correct] }
+            place: { type: integer, format: int64, minimum: 1 }
+            field: { type: string, maxLength: 200 }
+            value: {}
+    AccessEntry:
+      description: A case access operation, selected by `do`.
+      oneOf:
+        - $ref: "#/components/schemas/AgreeAccess"
+        - $ref: "#/components/schemas/GiveAccess"
+        - $ref: "#/components/schemas/RefuseAccess"
+        - $ref: "#/components/schemas/EndAccess"
+        - $ref: "#/components/schemas/TakePart"
+        - $ref: "#/components/schemas/EndPart"
+        - $ref: "#/components/schemas/DeclareConflict"
+        - $ref: "#/components/schemas/EndConflict"
+        - $ref: "#/components/schemas/Declare"
+      discriminator:
+        propertyName: do
+        mapping:
+          agree-access: "#/components/schemas/AgreeAccess"
+          give-access: "#/components/schemas/GiveAccess"
+          refuse-access: "#/components/schemas/RefuseAccess"
+          end-access: "#/components/schemas/EndAccess"
+          take-part: "#/components/schemas/TakePart"
+          end-part: "#/components/schemas/EndPart"
+          declare-conflict: "#/components/schemas/DeclareConflict"
+          end-conflict: "#/components/schemas/EndConflict"
+          declare: "#/components/schemas/Declare"
+    AgreeAccess:
+      description: |
+        Records one member's agreement to a response, if the policy lets a body decide access requests. It takes
+        effect once as many members have agreed as the body's rule requires.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, answer]
+          properties:
+            do: { type: string, enum: [agree-access] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            answer:
+              type: string
+              enum: [give, refuse, end]
+            until: { $ref: "#/components/schemas/GivenDay" }
+            reason: { type: string, maxLength: 20000 }
+    GiveAccess:
+      description: Grants an access request, up to and including a given date.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, until]
+          properties:
+            do: { type: string, enum: [give-access] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            until: { $ref: "#/components/schemas/GivenDay" }
+    RefuseAccess:
+      description: Refuses an access request.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [refuse-access] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            reason: { type: string, maxLength: 20000 }
+    EndAccess:
+      description: Revokes granted access.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [end-access] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            reason: { type: string, maxLength: 20000 }
+    TakePart:
+      description: |
+        Adds an agency's representative to the case and gives them access. The business unit sets the agency's
+        contact, who names the others.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, agency]
+          properties:
+            do: { type: string, enum: [take-part] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            agency: { type: string, maxLength: 200 }
+            contact: { type: boolean, default: false }
+    EndPart:
+      description: Removes an agency's representative from the case.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, agency]
+          properties:
+            do: { type: string, enum: [end-part] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            agency: { type: string, maxLength: 200 }
+    DeclareConflict:
+      description: Declares a conflict of interest in the case. Users declare their own; the business unit or a chair can declare one for others.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [declare-conflict] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            reason: { type: string, maxLength: 20000 }
+    EndConflict:
+      description: Ends a conflict of interest. Users cannot end their own.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [end-conflict] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            reason: { type: string, maxLength: 20000 }
+    Declare:
+      description: Makes the declarations required to see papers, using the ids in `toDeclare`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, declarations]
+          properties:
+            do: { type: string, enum: [declare] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            declarations: { type: array, maxItems: 100, items: { type: string, maxLength: 200 } }
+    CaseFile:
+      x-record: org.candour.api.cases.CaseResponse
+      properties:
+        tag: { description: "The ETag, without its quotation marks." }
+        knownAt: { description: Entries recorded after this time are ignored. }
+        about: { description: The instant at which lateness is evaluated. }
+        obligations:
+          description: "All outstanding case duties and review steps, soonest first."
+        unseen:
+          description: "Steps hidden here and in the journal until both of two mutually blind steps are completed."
+        withheld: { description: The reasons why answers are withheld from journal entries. }
+        papers: { description: "The papers of the case's reviews, including those that the caller may not read." }
+        toDeclare: { description: "The declarations required before the case is shown. Until they are made, the other fields are empty." }
+        names:
+          description: "The names of the people that the case refers to, keyed by person id."
+    CasePart:
+      type: string
+      enum: [facts, reviews, tests, steps, next, obligations, findings, meetings, papers, names]
+    CaseParts:
+      x-record: org.candour.api.cases.CasePartsResponse
+      description: "The requested parts of a `CaseFile`. The reasons for hidden content are always included."
+    ReviewParts:
+      x-record: org.candour.api.cases.CasePartsResponse$OfReview
+      description: "The requested parts of a `Review`."
+      properties:
+        progress:
+          allOf: [{ $ref: "#/components/schemas/Progress" }]
+          description: "Omitted unless the caller reads the review in full."
+    CaseItselfParts:
+      x-record: org.candour.api.cases.CasePartsResponse$OfItself
+      description: "The requested parts of a `CaseItself`."
+    CaseItself:
+      x-record: org.candour.api.cases.CaseResponse$ItselfResponse
+      description: "The case duties, which apply regardless of the reviews that follow. Absent if the framework has none."
+      properties:
+        framework: { description: "The version that they use, which is the one the case was opened under." }
+        next:
+          description: "The available actions, and the refused ones with reasons."
+    CasePaper:
+      x-record: org.candour.api.cases.CaseResponse$CasePaper
+      description: "A review paper, with its sources and audience."
+      properties:
+        paper: { description: The id in the framework. }
+        drawnFrom: { description: "A description of the sources of its answers." }
+        seenBy: { description: "A description of who may see it. Empty if the framework does not say." }
+        draftUntil: { description: "The name of the step until which it is a draft. Absent if it is not a draft." }
+        restricted: { description: "Why the caller may not read the paper. Its answers are then withheld from the journal, except those given by the caller or their agency. Empty if the caller may read it." }
+    Paper:
+      x-record: org.candour.api.cases.PaperResponse
+      description: The compiled content of a review paper.
+      properties:
+        answers: { description: "The source answers, in the order they were given." }
+        partly: { description: Whether another rule withholds some of the sources from the caller. }
+        columns: { description: "The columns of the merged entries. Empty if the paper merges none." }
+        entries: { description: "The merged entries, earliest first, with undated ones last." }
+        toDeclare: { description: "The declarations required before the case is shown. Until they are made, the other fields are empty." }
+    PaperAnswers:
+      x-record: org.candour.api.cases.PaperResponse$Answers
+      properties:
+        step: { description: "The id of the step, or “referral”." }
+        cameTo: { description: "The chosen answer, option or outcome, as text." }
+        answers: { description: "Excludes the entries that are merged chronologically." }
+    PaperAnswer:
+      x-record: org.candour.api.cases.PaperResponse$Answer
+      properties:
+        answer: { description: "The answer, as text." }
+    PaperEntry:
+      x-record: org.candour.api.cases.PaperResponse$EntryOf
+      properties:
+        cells: { description: "One string per column." }
+    CaseDeclaration:
+      x-record: org.candour.api.cases.CaseResponse$DeclarationResponse
+      properties:
+        says: { description: The wording of the declaration. }
+    UnseenStep:
+      x-record: org.candour.api.cases.CaseResponse$UnseenStep
+      description: "A step that the caller may not see yet, whether or not it has been completed."
+    Fact:
+      x-record: org.candour.api.cases.FactResponse
+      properties:
+        value:
+          description: |
+            true or false, an option id, a date or timestamp, an integer, text, a list of entries,
+            `{"notKnown": true}`, `{"none": true}` or `{"erased": true}`. A partial date is a year and month, such as
+            2019-03, or a year. Clients that request an API version without partial dates get `{"notKnown": true}`.
+    Review:
+      x-record: org.candour.api.cases.ReviewResponse
+      properties:
+        framework: { description: The framework version that the review uses. }
+        agency: { description: The referring agency. }
+        next:
+          description: "The available actions, and the refused ones with reasons."
+        prohibits:
+          description: "What is prohibited in this review for this case, and by which rule."
+        progress:
+          allOf: [{ $ref: "#/components/schemas/Progress" }]
+          description: "Omitted unless the caller reads the review in full."
+    Progress:
+      x-record: org.candour.api.cases.ProgressResponse
+      description: A review's progress, as the case page shows it.
+      properties:
+        stages:
+          description: "The stages in order. Empty if the review has none."
+        phase: { description: "What the review has become, such as a practice review that is being drafted." }
+    ProgressStage:
+      x-record: org.candour.api.cases.ProgressResponse$StageResponse
+    ProgressOutcome:
+      x-record: org.candour.api.cases.ProgressResponse$DecisionResponse
+      description: The decision on what follows the referral.
+      properties:
+        awaiting: { description: The endorsements that have yet to be given. }
+    ProgressClock:
+      x-record: org.candour.api.cases.ProgressResponse$ClockResponse
+      description: The statutory clock that is running.
+      properties:
+        headline: { description: "For example: Working day 9 of 15." }
+        length: { description: The number of units from the start to the due date. }
+        position: { description: The unit that today falls in. It exceeds `length` after the due date. }
+    ProgressMilestone:
+      x-record: org.candour.api.cases.ProgressResponse$MilestoneResponse
+      properties:
+        day: { description: "The step's planned date, or else its due date." }
+    ProgressTask:
+      x-record: org.candour.api.cases.ProgressResponse$NextTaskResponse
+      description: "The most urgent step that can be done now, regardless of its owner."
+    Closed:
+      x-record: org.candour.api.cases.ReviewResponse$ClosedResponse
+      description: "The step that ended a review, and its outcome. It may be the last step; if a step is open again, the review continues."
+      properties:
+        outcome: { description: The outcome's label. }
+    ReviewType:
+      x-record: org.candour.api.cases.ReviewResponse$TypeResponse
+    Test:
+      x-record: org.candour.api.cases.ReviewResponse$TestResponse
+      description: A review criterion and its result. Results do not make the decision.
+    Step:
+      x-record: org.candour.api.cases.StepResponse
+      properties:
+        taskName: { description: The name to show while the step is to be done. }
+        doneName: { description: The name to show once it is completed. }
+        kind: { type: string, enum: [obligation, decision, endorsement] }
+        noLongerNeeded:
+          description: "Whether a decision overtook the step. Its state is then `not-asked`, but it can still be recorded."
+        place: { description: The sequence number of the entry that completed the step. }
+        planned: { allOf: [ { $ref: "#/components/schemas/When" } ], description: "The latest planned date." }
+        silence:
+          allOf: [{ $ref: "#/components/schemas/Reason" }]
+          description: "Why the step counts as answered although no answer was given in time."
+        byAgency:
+          description: "Each agency's answer, if every involved agency owes one. Empty if withheld from the caller."
+    StepOutcome:
+      x-record: org.candour.api.cases.StepResponse$OutcomeResponse
+    Offer:
+      x-record: org.candour.api.cases.OfferResponse
+      properties:
+        open: { description: Whether the action is currently allowed. }
+    OfferChoice:
+      x-record: org.candour.api.cases.OfferResponse$ChoiceResponse
+    Ask:
+      x-record: org.candour.api.cases.QuestionResponse
+      properties:
+        kind: { type: string, enum: [yes-no, web-address, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
+        options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
+        none: { description: "The label for an explicit answer of none. If absent, none is not accepted." }
+        open: { description: "Whether a bare yes or no is refused." }
+        parts:
+          description: The questions for each entry of a group.
+        personal: { description: "Whether the answer is personal data, stored separately so that it can be lawfully erased." }
+        onlyFor: { description: "The options that the question applies to. Empty means all." }
+    AskPart:
+      x-record: org.candour.api.cases.QuestionResponse$PartResponse
+      properties:
+        kind: { type: string, enum: [yes-no, web-address, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
+        options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
+        open: { description: "Whether a bare yes or no is refused." }
+        needed: { description: "Whether each entry requires an answer, which can be not known." }
+    FindingToSee:
+      x-record: org.candour.api.cases.CaseResponse$FindingToSee
+      description: "A finding that needs attention, with the entry that it concerns."
+    MeetingLink:
+      x-record: org.candour.api.cases.CaseResponse$MeetingLink
+    Journal:
+      x-record: org.candour.api.cases.JournalResource$Journal
+    Readings:
+      x-record: org.candour.api.cases.access.AccessLogResponse
+    ReadingRow:
+      x-record: org.candour.api.cases.access.AccessLogResponse$Row
+      properties:
+        name: { description: "The user's name, or a note that they have no role in the partnership." }
+        capacity: { description: "The user's roles at the time, as text." }
+        part: { description: "The part accessed: the paper's name in the framework, or the entry that attached the file. Absent for the whole resource." }
+        refused: { description: Whether access was denied. }
+    AgencyReturn:
+      x-record: org.candour.api.cases.returns.ReturnResponse
+      properties:
+        name: { description: The step's name. }
+        answers: { type: array, description: "The possible responses. Empty if the step is simply answered or not.", items: { $ref: "#/components/schemas/StepOutcome" } }
+        readers: { description: The roles and bodies that will be able to read the return once it is sent. }
+        words: { description: Additional text from the business unit. }
+        saved: { description: Draft answers that have not been sent. }
+        agreedFirst: { description: "Whether a manager of the agency who did not write the return must approve it before it is sent." }
+        colleagues: { description: The people who can be asked to approve it. }
+    Colleague:
+      x-record: org.candour.api.cases.returns.ReturnResponse$ColleagueResponse
+    ManagersWord:
+      x-record: org.candour.api.cases.returns.ReturnResponse$ApprovalRequestResponse
+      description: The request for a manager's approval.
+      properties:
+        theirs: { description: Whether the caller is the manager who was asked. }
+        answer: { description: "The id of the agency's proposed response." }
+        handedBack: { description: "The manager's reason for handing the return back. Absent while approval is pending." }
+    SavedAnswer:
+      x-record: org.candour.api.cases.returns.ReturnResponse$SavedResponse
+      properties:
+        value: { description: "In the same format as a case's facts." }
+        by: { description: Who last edited the answer. }
+        seen: { description: "The answer's revision count. Send it back when replacing the answer." }
+    SentReturn:
+      x-record: org.candour.api.cases.returns.ReturnResponse$SentResponse
+      properties:
+        place: { description: The sequence number of its journal entry. }
+        when: { type: string }
+        answer: { description: "The agency's response, as text." }
+        read: { description: "When a decision maker first read the return. If absent, it can still be withdrawn." }
+    Files:
+      x-record: org.candour.api.cases.files.AttachmentListResponse
+    AttachedFile:
+      x-record: org.candour.api.cases.files.AttachmentResponse
+      properties:
+        file: { description: The file's id. }
+        place: { description: "The sequence number of the entry that attached the file. To erase the file, erase that entry's `file` answer." }
+        unreadable: { description: "True if the service could not read the file's text, and otherwise absent. The file can still be downloaded." }
+        name: { description: "The file name. Absent after erasure." }
+        type: { description: "The file type, detected from the content.", example: application/pdf }
+        length: { description: The size in bytes. }
+        sha256: { description: "The hex SHA-256 of the file. Absent after erasure." }
+        review: { description: "The review of the step that the file belongs to. Absent for a file on a case or meeting as a whole." }
+        agency: { description: "The agency, for a step that each involved agency answers." }
+        by: { description: Who uploaded the file. }
+        earlier: { description: "Earlier versions, newest first." }
+    DeclarationNames:
+      x-record: org.candour.api.cases.DeclarationResponse
+    SharedNotes:
+      x-record: org.candour.api.cases.notes.SharedNotesResponse
+    SharedNote:
+      x-record: org.candour.api.cases.notes.SharedNotesResponse$NoteResponse
+    SharedNoteEntry:
+      type: object
+      required: [text]
+      additionalProperties: false
+      properties:
+        text: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    CaseChangedProblem:
+      allOf:
+        - $ref: "#/components/schemas/Problem"
+        - type: object
+          required: [current]
+          properties:
+            current: { $ref: "#/components/schemas/CaseFile" }

@@ -1,0 +1,1008 @@
+paths:
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReport
+      tags: [cases]
+      summary: Get the report that a review sends to the national Panel
+      description: >
+        Drafted from the record under the headings that the framework sets. Once submitted, it shows the record as it
+        was then. Not found if the review has no report, or the caller cannot read everything that it quotes.
+      responses:
+        "200":
+          description: The report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewReport" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: recordOnReviewReport
+      tags: [cases]
+      summary: Edit, submit, sign off or return a review's report
+      description: >
+        `do` selects the operation. The business unit and the chair can edit. A change after sign-off needs a new
+        sign-off. Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewReportEntry" }
+            example: { do: save-section, section: analysis, text: Agencies did not share what they knew. }
+      responses:
+        "200":
+          description: The updated report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewReport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/DraftChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReportWord
+      tags: [cases]
+      summary: Download a review's report as a Word document
+      description: >
+        Marked as a draft until it is signed off. The covering letter is `letters/national`.
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/pdf:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReportPdf
+      tags: [cases]
+      summary: Download a review's report as a tagged PDF
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/documents:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: listReviewDocuments
+      tags: [cases]
+      summary: List a review's documents, with their versions and comments
+      description: >
+        To add a version, attach a file to the case with `review`, `step` and `document`. Download one by its `file`.
+      responses:
+        "200":
+          description: The documents that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewDocuments" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/documents/{document}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: document, in: path, required: true, description: "The document's id.", schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: recordOnReviewDocument
+      tags: [cases]
+      summary: Send a draft for comment, comment on it or answer a comment
+      description: >
+        `do` selects the operation. A late comment, or one on a replaced version, is kept and marked. Maximum body
+        size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewDocumentEntry" }
+            example: { do: comment-on-draft, version: 1, where: Paragraph 4.2, text: The visit was on 3 March. }
+      responses:
+        "200":
+          description: The review's documents.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewDocuments" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/DraftChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/comment-tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listCommentTasks
+      tags: [cases]
+      summary: List the drafts that the caller has to comment on, or answer comments on
+      responses:
+        "200":
+          description: The tasks, oldest case first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CommentTasks" }
+  /partnerships/{partnership}/document-templates:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listDocumentTemplates
+      tags: [cases]
+      summary: List the blank forms that the policy supplies
+      responses:
+        "200":
+          description: The templates, by type of review.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DocumentTemplates" }
+  /partnerships/{partnership}/document-templates/{type}/{form}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: type, in: path, required: true, description: "The id of the type of review.", schema: { type: string, maxLength: 80 } }
+      - { name: form, in: path, required: true, description: "The template's `form`, from the list.", schema: { type: string, maxLength: 100 } }
+    get:
+      operationId: getDocumentTemplate
+      tags: [cases]
+      summary: Download a blank form as a Word document
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+  /partnerships/{partnership}/report-tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listReportTasks
+      tags: [cases]
+      summary: List the reports that the caller has to sign off or change
+      responses:
+        "200":
+          description: The tasks, oldest case first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReportTasks" }
+  /partnerships/{partnership}/cases/{reference}/publication:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getPublication
+      tags: [cases]
+      summary: Get what a case publishes, with its checklist and the search for personal details
+      description: For full readers of a review that has reached the stage before publication.
+      responses:
+        "200":
+          description: The releases of the case.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Publication" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/publication/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: recordOnPublication
+      tags: [cases]
+      summary: Prepare, confirm, publish or withdraw a release
+      description: >
+        `do` selects the operation. A release is prepared, sent to a second person, confirmed by them and then published,
+        which completes its step. The response omits `search`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicationEntry" }
+            example: { do: withdraw-release, review: review-1, step: publication, urgent: true, reason: A page names a school. }
+      responses:
+        "200":
+          description: The releases of the case.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Publication" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/public-page:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPublicPage
+      tags: [partnerships]
+      summary: Get whether the public page is on, and every release
+      description: Business unit only. The page itself is at `/public/{partnership}`, outside this API, with an Atom feed at `/feed`.
+      responses:
+        "200":
+          description: The setting and the releases.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicPage" }
+    post:
+      operationId: turnPublicPage
+      tags: [partnerships]
+      summary: Turn the public page on or off
+      description: Business unit only. A sandbox cannot turn it on.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicPageEntry" }
+            example: { turn: "on" }
+      responses:
+        "200":
+          description: The setting and the releases.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicPage" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/letterhead:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getLetterhead
+      tags: [partnerships]
+      summary: Get the contact details and logo that are printed on letters and reports
+      responses:
+        "200":
+          description: The letterhead.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Letterhead" }
+    post:
+      operationId: saveLetterhead
+      tags: [partnerships]
+      summary: Replace the letterhead
+      description: >
+        Business unit only. Maximum body size: 1.5 MB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/LetterheadEntry" }
+            example: { address: "Civic Centre\nAldermere AL1 1AA", telephone: 01632 960 001 }
+      responses:
+        "200":
+          description: The saved letterhead.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Letterhead" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/your-reviews:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listYourReviews
+      tags: [cases]
+      summary: List the reviews to which the caller is appointed
+      description: >
+        A reviewer's home page. It is empty for anyone else.
+      responses:
+        "200":
+          description: The reviews, newest case first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AssignedReviews" }
+  /partnerships/{partnership}/cases/{reference}/commission:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getCommission
+      tags: [cases]
+      summary: Get the candidates, reviewers, costs and written requests of a case
+      description: >
+        Lists the reviews that have or now need a reviewer. A reviewer is given no candidates, reasons or costs.
+      responses:
+        "200":
+          description: The reviews.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Commission" }
+    post:
+      operationId: recordCommissionEntry
+      tags: [cases]
+      summary: Record a candidate, an appointment, a cost or a written request
+      description: >
+        Each is a journal entry. To withdraw a candidate, a cost or a message, send `correct` to the case with its
+        `place`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/CommissionEntry" }
+            example: { do: record-cost, review: review-1, kind: budget, amount: "8000" }
+      responses:
+        "200":
+          description: The updated reviews.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Commission" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/actions:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listActions
+      tags: [cases]
+      summary: List actions from reviews across all cases, soonest first
+      description: Includes actions in cases that the caller can access, and actions assigned to the caller. Recorded in the access log of each case included.
+      parameters:
+        - { name: agency, in: query, description: Filter by responsible agency., schema: { type: string, maxLength: 200 } }
+        - { name: type, in: query, description: Filter by review type., schema: { type: string, maxLength: 200 } }
+        - { name: which, in: query, description: Filter by status., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
+        - { name: text, in: query, description: Filter by text., schema: { type: string, maxLength: 200 } }
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of actions.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Actions" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/cases/{reference}/actions/{action}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: action, in: path, required: true, description: "The action's id within the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getAction
+      tags: [cases]
+      summary: Get an action, as its owner or a user with access to its case
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Action" }
+    post:
+      operationId: reportAction
+      tags: [cases]
+      summary: Report progress on an action
+      description: "For the action's owner or the business unit. Maximum body size: 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ActionReport" }
+            example: { progress: done, text: All night staff were trained. }
+      responses:
+        "200":
+          description: The updated state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Action" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/recommendations:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getRecommendations
+      tags: [cases]
+      summary: List a case's recommendations
+      description: >
+        To respond to one, record the entry `answer-recommendation`.
+      responses:
+        "200":
+          description: What the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseRecommendations" }
+  /partnerships/{partnership}/cases/{reference}/contacts:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getContacts
+      tags: [cases]
+      summary: Get contact with the family and practitioners
+      description: >
+        Not found for anyone but the business unit, the family contact and the reviewer. To change it, record an entry
+        such as `change-contact-details`, `record-contact` or `make-promise`.
+      responses:
+        "200":
+          description: What the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseContacts" }
+  /partnerships/{partnership}/cases/{reference}/contacts/{member}/letters/{letter}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: member, in: path, required: true, schema: { type: string }, description: "The id of a relative or practitioner, or `subject`." }
+      - { name: letter, in: path, required: true, schema: { type: string, enum: [invitation, delay, report, publication] }, description: "One of the person's `letters`." }
+    get:
+      operationId: getContactLetter
+      tags: [cases]
+      summary: Download a letter to a family member or practitioner
+      description: The letter is a draft for its sender to edit. Candour does not send or store it.
+      parameters:
+        - { name: format, in: query, schema: { type: string, enum: [word, pdf] }, description: The default is Word. }
+      responses:
+        "200":
+          description: The letter, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/public-search:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: searchPublicMeeting
+      tags: [meetings]
+      summary: Search a meeting's public text and papers for details of cases
+      description: For the business unit. It looks for the cases that have been on the body's agendas.
+      responses:
+        "200":
+          description: What was found, and what could not be read.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MeetingSearch" }
+
+components:
+  schemas:
+    ActionReport:
+      description: Reports progress on an action.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [progress, text]
+          properties:
+            progress: { type: string, enum: [committed, under-way, done, cannot], description: "`committed` accepts the action without changing its state." }
+            text: { type: string, maxLength: 20000, description: "What was done and what has changed as a result." }
+    Actions:
+      x-record: org.candour.api.reviews.actions.ActionsResponse
+    Action:
+      x-record: org.candour.api.reviews.actions.ActionResponse
+      properties:
+        action: { description: The action's id within the case. }
+        what: { description: "What must be done, in the same format as a case's facts." }
+        recommendation: { description: "The recommendation that the action addresses, if the caller can access the case." }
+        person: { description: "The responsible person at the agency. If absent, the agency decides." }
+        by: { description: The last day. }
+        state: { description: "`done` and `cannot` await sign-off by the business unit." }
+        reports: { description: Whether the caller may report progress. }
+        evidence: { description: "The names of the files attached to the action, in the same way as to a step of its review." }
+        measure: { description: "In the same format as a case's facts." }
+        type: { description: "One of the review's `action types`, if it has any." }
+        committed: { description: Whether its present owner has accepted it or reported on it. }
+        awaitsCheck: { description: Whether the action is completed and its impact has yet to be checked. }
+        checkMethod: { description: "In the same format as a case's facts." }
+    ImpactCheck:
+      x-record: org.candour.api.reviews.actions.ActionResponse$ImpactCheckResponse
+      properties:
+        place: { description: The sequence number of its journal entry. }
+        when: { type: string }
+        evidence: { description: "In the same format as a case's facts." }
+    CaseRecommendations:
+      x-record: org.candour.api.reviews.actions.RecommendationsResponse
+    CaseRecommendation:
+      x-record: org.candour.api.reviews.actions.RecommendationsResponse$RecommendationResponse
+      properties:
+        text: { description: "In the same format as a case's facts." }
+        answered: { description: "Whether it has an action, or a reason for having none." }
+        reason: { description: "In the same format as a case's facts." }
+        how: { description: "How practice should change, in the same format as a case's facts." }
+    CaseContacts:
+      x-record: org.candour.api.reviews.contacts.ContactsResponse
+      properties:
+        lead: { description: The person who leads contact with the family. }
+    ContactedPerson:
+      x-record: org.candour.api.reviews.contacts.ContactsResponse$ContactResponse
+      properties:
+        description: { description: "Their relationship to the subject, or their role and organisation." }
+    OwedContact:
+      x-record: org.candour.api.reviews.contacts.ContactsResponse$OwedResponse
+    LoggedContact:
+      x-record: org.candour.api.reviews.contacts.ContactsResponse$LogResponse
+      properties:
+        place: { description: The sequence number of its journal entry. }
+        when: { type: string }
+        outcome: { description: "As in `record-contact`." }
+    FamilyPromise:
+      x-record: org.candour.api.reviews.contacts.ContactsResponse$PromiseResponse
+      properties:
+        note: { description: What was done about it. }
+    SignificantDate:
+      x-record: org.candour.api.reviews.contacts.ContactsResponse$DateResponse
+    ActionSaid:
+      x-record: org.candour.api.reviews.actions.ActionResponse$ActionUpdateResponse
+      properties:
+        place: { description: The sequence number of its journal entry. }
+        when: { type: string }
+        came: { description: The action's status after this entry. }
+        text: { description: "In the same format as a case's facts." }
+    ReviewReportEntry:
+      oneOf:
+        - $ref: "#/components/schemas/SaveReportSection"
+        - $ref: "#/components/schemas/RedraftReportSection"
+        - $ref: "#/components/schemas/SubmitReport"
+        - $ref: "#/components/schemas/SignOffReport"
+        - $ref: "#/components/schemas/ReturnReport"
+      discriminator:
+        propertyName: do
+        mapping:
+          save-section: "#/components/schemas/SaveReportSection"
+          redraft-section: "#/components/schemas/RedraftReportSection"
+          submit-report: "#/components/schemas/SubmitReport"
+          sign-off-report: "#/components/schemas/SignOffReport"
+          return-report: "#/components/schemas/ReturnReport"
+    SaveReportSection:
+      type: object
+      description: Replaces the text of a section.
+      required: [do, section]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [save-section] }
+        section: { type: string, maxLength: 200 }
+        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
+        revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
+    RedraftReportSection:
+      type: object
+      description: Discards the edits to a section and drafts it from the record again.
+      required: [do, section]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [redraft-section] }
+        section: { type: string, maxLength: 200 }
+        revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
+    SubmitReport:
+      type: object
+      description: Sends the report for sign-off. The decision must be final, and no required section may be empty.
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [submit-report] }
+        chair: { type: string, minLength: 1, maxLength: 80, description: "One of `signers`. Optional if there is only one." }
+    SignOffReport:
+      type: object
+      description: Signs the report off. For the chair it was sent to.
+      required: [do, submission]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [sign-off-report] }
+        submission: { type: integer, format: int64, minimum: 1, description: "The `submission` of the version that was read." }
+    ReturnReport:
+      type: object
+      description: Asks for changes. For the chair it was sent to.
+      required: [do, submission, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [return-report] }
+        submission: { type: integer, format: int64, minimum: 1, description: "The `submission` of the version that was read." }
+        reason: { type: string, maxLength: 20000 }
+    ReviewReport:
+      x-record: org.candour.api.reviews.reports.ReportResponse
+      properties:
+        decided: { description: "Whether the decisions that it reports are final." }
+        outdated: { description: "Whether the record has changed since it was submitted." }
+        submission: { description: "The sequence number of the entry that submitted this version." }
+        awaiting: { description: "The id of the chair who has to sign it off." }
+    ReviewReportSection:
+      x-record: org.candour.api.reviews.reports.ReportResponse$SectionResponse
+      properties:
+        text: { description: "The saved text, or else the draft from the record." }
+        revision: { description: "Absent until the section is first saved." }
+    ReviewReportTable:
+      x-record: org.candour.api.reviews.reports.ReportResponse$TableResponse
+      description: Built from the record. To change it, correct the record.
+    ReviewReportAct:
+      x-record: org.candour.api.reviews.reports.ReportResponse$ActResponse
+    ReviewReportSigner:
+      x-record: org.candour.api.reviews.reports.ReportResponse$SignerResponse
+    ReviewDocuments:
+      x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse
+    ReviewDocument:
+      x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse$DocumentResponse
+      properties:
+        approved: { description: "The number of the version that is signed off." }
+        commentsFrom: { description: "The bodies to which a draft may be sent." }
+        missingSections: { description: "The headings of the policy's template that the latest version lacks. Absent if there is no template or no readable text." }
+    DocumentVersion:
+      x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse$VersionResponse
+    DraftCirculation:
+      x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse$CirculationResponse
+      properties:
+        awaited: { description: "The members who have yet to reply. Only for the author and the business unit." }
+    DraftComment:
+      x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse$CommentResponse
+      properties:
+        replaced: { description: "Whether a later version has replaced the one commented on." }
+        nothing: { description: "Whether the reply is “no comments”." }
+        accepted: { description: "Absent until the comment is answered." }
+    ReviewDocumentEntry:
+      type: object
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [circulate-draft, comment-on-draft, no-comments, answer-comment] }
+        version: { type: integer, description: "Required except for `answer-comment`." }
+        bodies: { type: array, items: { type: string }, description: "For `circulate-draft`." }
+        closes: { type: string, format: date, description: "For `circulate-draft`: the last day for comments." }
+        message: { type: string, maxLength: 20000 }
+        agency: { type: string, description: "The agency for which the business unit records a reply." }
+        where: { type: string, maxLength: 200, description: "The page or paragraph." }
+        text: { type: string, maxLength: 20000, description: "Required for `comment-on-draft`." }
+        comment: { type: integer, format: int64, description: "For `answer-comment`." }
+        accepted: { type: boolean }
+        reply: { type: string, maxLength: 20000, description: "Required if the comment is not accepted." }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    CommentTasks:
+      x-record: org.candour.api.reviews.documents.CommentTasksResponse
+    CommentTask:
+      x-record: org.candour.api.reviews.documents.CommentTasksResponse$TaskResponse
+    DocumentTemplates:
+      x-record: org.candour.api.reviews.documents.DocumentTemplatesResponse
+    DocumentTemplate:
+      x-record: org.candour.api.reviews.documents.DocumentTemplatesResponse$TemplateResponse
+    ReportTasks:
+      x-record: org.candour.api.reviews.reports.ReportTasksResponse
+    ReportTask:
+      x-record: org.candour.api.reviews.reports.ReportTasksResponse$TaskResponse
+      properties:
+        dueDate: { description: The last day for sending the report. }
+    PublicationEntry:
+      oneOf:
+        - $ref: "#/components/schemas/PrepareRelease"
+        - $ref: "#/components/schemas/SubmitRelease"
+        - $ref: "#/components/schemas/ConfirmRelease"
+        - $ref: "#/components/schemas/ReturnRelease"
+        - $ref: "#/components/schemas/PublishRelease"
+        - $ref: "#/components/schemas/WithdrawRelease"
+        - $ref: "#/components/schemas/KeepRelease"
+      discriminator:
+        propertyName: do
+        mapping:
+          prepare-release: "#/components/schemas/PrepareRelease"
+          submit-release: "#/components/schemas/SubmitRelease"
+          confirm-release: "#/components/schemas/ConfirmRelease"
+          return-release: "#/components/schemas/ReturnRelease"
+          publish-release: "#/components/schemas/PublishRelease"
+          withdraw-release: "#/components/schemas/WithdrawRelease"
+          keep-release: "#/components/schemas/KeepRelease"
+    PrepareRelease:
+      type: object
+      description: Chooses the content of the next edition. It replaces any draft and its confirmation.
+      required: [do, review, step, title, summary]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [prepare-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        answer: { type: string, maxLength: 200, description: "The step's own answer, if it has a list of them." }
+        files: { type: array, items: { $ref: "#/components/schemas/ChosenReleaseFile" } }
+        title: { type: string, maxLength: 200 }
+        summary: { type: string, maxLength: 20000 }
+        reviewer: { type: string, maxLength: 200 }
+        otherNames: { type: string, maxLength: 200, description: "Further names and nicknames to search for, separated by commas. They are not published." }
+        editionNote: { type: string, maxLength: 200, description: "What has changed. Required for a corrected edition, and shown to the public." }
+        themes: { type: array, maxItems: 10, items: { type: string }, description: "The ids of the themes that readers can filter by." }
+    SubmitRelease:
+      type: object
+      description: Searches the draft and sends it to a second person.
+      required: [do, review, step, draft, checker]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [submit-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+        checker: { type: string, maxLength: 80, description: "One of `checkers`." }
+        reason: { type: string, maxLength: 20000, description: "Why it can be published. Required if the search finds anything." }
+        lookedAtUnchecked: { type: boolean, description: "Must be true if anything could not be searched." }
+    ConfirmRelease:
+      type: object
+      description: Confirms the draft, as the person it was sent to.
+      required: [do, review, step, draft]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [confirm-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+    ReturnRelease:
+      type: object
+      description: Asks for changes to the draft.
+      required: [do, review, step, draft, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [return-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+        reason: { type: string, maxLength: 20000 }
+    PublishRelease:
+      type: object
+      description: Publishes the confirmed draft and completes its step.
+      required: [do, review, step, draft]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [publish-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+        hosted: { type: boolean, description: "Whether the files go on the public page. Otherwise `address` is required. A release to every agency has neither." }
+        address: { type: string, maxLength: 500, description: "Its https address on another website." }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        basis: { $ref: "#/components/schemas/Basis" }
+        happened: { $ref: "#/components/schemas/GivenWhen" }
+        why: { type: string, maxLength: 20000 }
+    WithdrawRelease:
+      type: object
+      description: Takes the release down. Its address then answers 410.
+      required: [do, review, step, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [withdraw-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        urgent: { type: boolean, description: "Whether to ignore how long it must stay public." }
+        reason: { type: string, maxLength: 20000 }
+        why: { type: string, maxLength: 20000 }
+    KeepRelease:
+      type: object
+      description: Lets the release stay public when its case is erased.
+      required: [do, review, step]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [keep-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+    ChosenReleaseFile:
+      type: object
+      description: One of the release's `files`.
+      required: [place]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64, minimum: 1 }
+    PublicPageEntry:
+      type: object
+      description: Turns the public page on or off.
+      required: [turn]
+      additionalProperties: false
+      properties:
+        turn: { type: string, enum: ["on", "off"] }
+    Publication:
+      x-record: org.candour.api.reviews.publication.PublicationResponse
+      description: What a case publishes.
+      properties:
+        publicPage: { description: "Whether the public page is on." }
+    FamilyDateToAvoid:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$FamilyDateResponse
+      description: A birthday or anniversary in the past week or the next 60 days.
+      properties:
+        nearToday: { description: "Whether it is within a week of today." }
+    Release:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$ReleaseResponse
+      description: What one step publishes.
+      properties:
+        stage: { description: "How far the next edition has come." }
+        ruledOut: { description: "Whether the policy or a decision rules publication out." }
+        awaiting: { description: "The person who has to act next." }
+    ReleaseRequirement:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$ChecklistResponse
+      description: One thing that the policy requires before publication.
+    ReleasableFile:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$FileResponse
+      description: A file that may be published.
+      properties:
+        label: { description: "What the public page calls it." }
+    ReleaseContent:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$ContentResponse
+      description: The content of the next edition.
+      properties:
+        otherNames: { description: Further names to search for. They are never published. }
+    MeetingSearch:
+      x-record: org.candour.api.reviews.publication.MeetingSearchResource$MeetingSearchResponse
+      description: What the search found in a public meeting's text and in each of its papers.
+    SearchedDetails:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$SoughtResponse
+      description: The details of one kind that the search looked for, as far as the caller may see them.
+    ReleaseSearchPart:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$SearchResponse
+      description: What the search found in one file or in the public page's text. At most 100 matches are listed.
+    ReleaseMatch:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$MatchResponse
+      description: A detail of the case that was found.
+    ReleaseChecker:
+      x-record: org.candour.api.reviews.publication.PublicationResponse$CheckerResponse
+      description: A person who can be asked to confirm.
+    PublicRelease:
+      x-record: org.candour.api.reviews.publication.PublicReleaseResponse
+      description: The public copy of a release, at `/public/{partnership}/releases/{id}`.
+      properties:
+        title: { description: "Empty once withdrawn." }
+        reference: { description: "Its case, if the caller can open it." }
+    PublicPage:
+      x-record: org.candour.api.reviews.publication.PublicPageResponse
+      description: The public page and its releases.
+    Letterhead:
+      x-record: org.candour.api.reviews.reports.LetterheadResponse
+      properties:
+        logo: { description: "A PNG image in Base64." }
+    LetterheadEntry:
+      type: object
+      additionalProperties: false
+      properties:
+        address: { type: string, maxLength: 400, description: Up to 8 lines. }
+        telephone: { type: string, maxLength: 40 }
+        email: { type: string, maxLength: 200 }
+        logo: { type: string, description: "A PNG or JPEG file of up to 1 MB, in Base64. Omit to keep the current logo." }
+        removeLogo: { type: boolean }
+    AssignedReviews:
+      x-record: org.candour.api.reviews.commission.AssignedReviewsResponse
+    AssignedReview:
+      x-record: org.candour.application.reviews.commission.AssignedReview
+      properties:
+        requests: { description: The number of written requests that await a reply. }
+        comments: { description: The number of comments on their drafts that await an answer. }
+    Commission:
+      x-record: org.candour.api.reviews.commission.CommissionResponse
+    ReviewCommission:
+      x-record: org.candour.api.reviews.commission.CommissionResponse$Review
+      properties:
+        yours: { description: Whether the caller is its reviewer. }
+    ReviewerCandidate:
+      x-record: org.candour.api.reviews.commission.CommissionResponse$CandidateResponse
+      properties:
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        fails: { description: The ids of the criteria that they do not meet. }
+    AppointedReviewer:
+      x-record: org.candour.api.reviews.commission.CommissionResponse$ReviewerResponse
+    ReviewCosts:
+      x-record: org.candour.api.reviews.commission.CommissionResponse$CostsResponse
+      description: Amounts are in pounds. The total is all invoices, plus what is committed but not yet invoiced, less credits.
+    ReviewCost:
+      x-record: org.candour.api.reviews.commission.CommissionResponse$CostResponse
+    ReviewerRequest:
+      x-record: org.candour.api.reviews.commission.CommissionResponse$RequestResponse
+    ReviewerMessage:
+      x-record: org.candour.engine.commission.Commission$Message
+    CommissionEntry:
+      oneOf:
+        - $ref: "#/components/schemas/RecordCandidate"
+        - $ref: "#/components/schemas/AppointReviewer"
+        - $ref: "#/components/schemas/RemoveReviewer"
+        - $ref: "#/components/schemas/RecordCost"
+        - $ref: "#/components/schemas/AskReviewer"
+        - $ref: "#/components/schemas/ReplyAsReviewer"
+      discriminator:
+        propertyName: do
+        mapping:
+          record-candidate: "#/components/schemas/RecordCandidate"
+          appoint-reviewer: "#/components/schemas/AppointReviewer"
+          remove-reviewer: "#/components/schemas/RemoveReviewer"
+          record-cost: "#/components/schemas/RecordCost"
+          ask-reviewer: "#/components/schemas/AskReviewer"
+          reply-as-reviewer: "#/components/schemas/ReplyAsReviewer"
+    RecordCandidate:
+      description: Records a candidate with their quote. `answers` holds the criteria.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, name, quote]
+          properties:
+            do: { type: string, enum: [record-candidate] }
+            review: { type: string, maxLength: 200 }
+            name: { type: string, maxLength: 200 }
+            address: { type: string, maxLength: 200 }
+            quote: { type: string, maxLength: 200, description: "Pounds, such as 1200.50 or £1,200.50. Never negative." }
+            notes: { type: string, maxLength: 20000 }
+            answer: { type: string, maxLength: 200, description: "The response that describes them, if the appointing step lists responses." }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    AppointReviewer:
+      description: Appoints a candidate to this review only, completes the appointing step and commits their quote. A reason is needed if they fail a criterion or another quote is lower.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, candidate]
+          properties:
+            do: { type: string, enum: [appoint-reviewer] }
+            review: { type: string, maxLength: 200 }
+            candidate: { type: integer, format: int64, minimum: 1 }
+            reason: { type: string, maxLength: 20000 }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    RemoveReviewer:
+      description: Ends a reviewer's appointment and their access at once.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, appointment, reason]
+          properties:
+            do: { type: string, enum: [remove-reviewer] }
+            review: { type: string, maxLength: 200 }
+            appointment: { type: string, maxLength: 200 }
+            reason: { type: string, maxLength: 20000 }
+    RecordCost:
+      description: Records an amount. All but a budget need a description. An invoice can name the commitment that it draws on.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, kind, amount]
+          properties:
+            do: { type: string, enum: [record-cost] }
+            review: { type: string, maxLength: 200 }
+            kind: { type: string, enum: [budget, commitment, invoice, credit] }
+            amount: { type: string, maxLength: 200, description: "Pounds, such as 1200.50 or £1,200.50. Never negative." }
+            commitment: { type: integer, format: int64, minimum: 1 }
+            description: { type: string, maxLength: 200 }
+    AskReviewer:
+      description: Sends the reviewer a written request.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, text]
+          properties:
+            do: { type: string, enum: [ask-reviewer] }
+            review: { type: string, maxLength: 200 }
+            text: { type: string, maxLength: 20000 }
+            replyBy: { type: string, format: date }
+    ReplyAsReviewer:
+      description: Replies to a written request.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, request, text]
+          properties:
+            do: { type: string, enum: [reply-as-reviewer] }
+            review: { type: string, maxLength: 200 }
+            request: { type: integer, format: int64, minimum: 1 }
+            text: { type: string, maxLength: 20000 }

@@ -1,0 +1,216 @@
+paths:
+  /partnerships/{partnership}/find:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: findCases
+      tags: [cases]
+      summary: Find cases by reference, name or word
+      description: >
+        Searches what the caller may see of cases, returns, minutes and file names, and their own notes.
+        It is a POST to keep names out of URLs. The access log of each case found records the search,
+        but not its text.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ToFind" }
+            example: { text: "Zoe O'Brien" }
+      responses:
+        "200":
+          description: One page of up to 25 cases and 25 meetings, newest first. Cases found by name come before those found by text.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/FoundCases" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/home:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getHome
+      tags: [cases]
+      summary: Get the caller's home page
+      description: Their first tasks, the most urgent live reviews and the meetings ahead. Parts that do not apply to their role are empty.
+      responses:
+        "200":
+          description: The home page.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Home" }
+  /partnerships/{partnership}/work:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getWork
+      tags: [cases]
+      summary: List the tasks that are due, soonest first
+      parameters:
+        - name: mine
+          in: query
+          description: Only the caller's own tasks.
+          schema: { type: boolean, default: false }
+        - name: capped
+          in: query
+          description: >-
+            Stops counting at 1,000, or at the page after this one, so that response time does not depend on the
+            number of cases. A count of 1,001 then means more than 1,000, and `more` indicates the same for `total`.
+          schema: { type: boolean, default: false }
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of tasks, with counts and upcoming meetings.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Work" }
+        "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/spreadsheets/cases:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getCasesSheet
+      tags: [cases]
+      summary: Export cases as a spreadsheet
+      description: All cases that the caller can access, newest first.
+      parameters:
+        - { name: text, in: query, description: Only cases whose reference starts with this text., schema: { type: string, default: "" } }
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/spreadsheets/deadlines:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getDeadlinesSheet
+      tags: [cases]
+      summary: Export deadlines as a spreadsheet
+      description: All deadlines, soonest first.
+      parameters:
+        - { name: mine, in: query, description: Only the caller's own tasks., schema: { type: boolean, default: false } }
+        - { name: due, in: query, description: Filter by when they are due., schema: { type: string, enum: [all, overdue, week], default: all } }
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/spreadsheets/actions:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getActionsSheet
+      tags: [cases]
+      summary: Export actions from reviews as a spreadsheet
+      description: Recorded in the access log of each case included.
+      parameters:
+        - { name: agency, in: query, description: Filter by responsible agency., schema: { type: string, maxLength: 200 } }
+        - { name: type, in: query, description: Filter by review type., schema: { type: string, maxLength: 200 } }
+        - { name: which, in: query, description: Filter by status., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
+        - { name: text, in: query, description: Filter by text., schema: { type: string, maxLength: 200 } }
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/spreadsheets/figures:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getFiguresSheet
+      tags: [scrutiny]
+      summary: Export the statistics for a period as a spreadsheet
+      description: The period's reviews, summarised by kind and listed individually. Scrutineers and the business unit only; 404 for others.
+      parameters:
+        - { name: from, in: query, description: "The earliest date of referral. Defaults to a year before the end of the period.", schema: { type: string, format: date } }
+        - { name: to, in: query, description: The latest date of referral. Defaults to today., schema: { type: string, format: date } }
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "429": { $ref: "#/components/responses/TooOften" }
+
+components:
+  schemas:
+    Work:
+      x-record: org.candour.api.work.worklist.WorkListResponse
+      properties:
+        undated: { description: "On the first page, the oldest 100 tasks that have no due date." }
+        more: { description: "Only with `capped`: whether there are more rows than `total`." }
+        requests: { description: Case access requests that await the business unit. Empty for other users. }
+        toConfirm: { description: "Meetings whose record the caller has yet to confirm or dispute with `answer-record`." }
+    MeetingToConfirm:
+      x-record: org.candour.api.work.worklist.WorkListResponse$ToConfirm
+      properties:
+        place: { description: The sequence number of the entry that is based on the meeting. }
+        waits: { description: Whether the entry takes effect only after confirmation. }
+    WaitingRequest:
+      x-record: org.candour.api.work.worklist.WorkListResponse$Request
+    WorkCounts:
+      x-record: org.candour.api.work.worklist.WorkListResponse$Counts
+    WorkRow:
+      x-record: org.candour.api.work.worklist.WorkListResponse$Row
+      description: "A task that is due. The reference is empty if it belongs to no case."
+      properties:
+        dueBefore: { description: The instant at which it becomes overdue. }
+        body: { description: "For a recurring task outside any case, the body that it belongs to. Empty if there is none." }
+        duty: { description: The standing duty. Absent for a meeting. }
+        nobody: { description: "A message saying that no one is available to do the task, if so." }
+    ToFind:
+      type: object
+      required: [text]
+      additionalProperties: false
+      properties:
+        text: { type: string, description: "A case reference in any common form, a name, or words to search for. Accents are ignored." }
+        page: { type: integer, minimum: 1, default: 1 }
+    OpenTask:
+      x-record: org.candour.api.work.worklist.OpenTaskResponse
+      properties:
+        review: { description: Absent for a duty of the case itself. }
+        owes: { description: "The code of its owner, such as `agency:police`." }
+        waitingSince: { description: The day on which it could first be done. }
+    Home:
+      x-record: org.candour.api.work.worklist.HomeResponse
+      properties:
+        role: { description: "business-unit, scrutineer, chair, member, agency-contact or reviewer." }
+        tasks: { description: "The first of the caller's deadlines. `getWork` has the full list." }
+        approvals: { description: A chair's endorsements and individual decisions. }
+        liveReviews: { description: "A count above 1,000 means more than 1,000." }
+        reviewsPastLimit: { description: 101 means more than 100. }
+        overdueReturns: { description: 101 means more than 100. }
+        reviews: { description: The most urgent reviews before and after the decision. }
+        timeLimits: { description: The first 100 clocks that end in the next five weeks. }
+        toDeclare: { description: The cases at the caller's next meeting that need their declarations. }
+    HomeReview:
+      x-record: org.candour.api.work.worklist.HomeResponse$Review
+    HomeClock:
+      x-record: org.candour.api.work.worklist.HomeResponse$Clock
+      properties:
+        unit: { description: "working-day, day or month." }
+        position: { description: The unit that today falls in. }
+    HomeTimeLimit:
+      x-record: org.candour.api.work.worklist.HomeResponse$TimeLimit
+    HomeAgencyCount:
+      x-record: org.candour.application.work.home.HomeView$AgencyCount
+    HomeTimeliness:
+      x-record: org.candour.application.work.home.HomeView$Timeliness
+      description: For a chair, how many of the reviews that they read met their first time limit this year.
+      properties:
+        latestOnly: { description: Whether only the latest reviews were counted. }
+    HomeContact:
+      x-record: org.candour.application.work.home.BusinessUnitContact
+      description: The member of the business unit whom an agency contact can ask.
