@@ -281,6 +281,6 @@ public final class CaseCommandParser {
   }
 
   private static Map<String, Value> answers(JsonRequest json, Framework framework) {
-    return FrameworkAnswerParsers.asks(framework).parseAll(json, "answers");
+    return FrameworkAnswerParsers.questions(framework).parseAll(json, "answers");
   }
 }

@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -22,7 +21,6 @@ import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.Compressed;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
-import org.candour.api.common.filter.ResponseContentTag;
 import org.candour.api.common.filter.ReturnPreference;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -94,10 +92,10 @@ public class CasesResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response refer(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+  public Response refer(JsonRequest json, @Context UriInfo here) {
     Framework framework = caller().framework();
     ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return RESPONSES.created(
         caseService.refer(user(), referral, options), here, CaseView::reference);
@@ -106,35 +104,30 @@ public class CasesResource extends AbstractResource {
   /** Returns a case with its assessment, as known now or at an earlier instant. */
   @GET
   @Path("{reference}")
-  public Response get(
-      @QueryParam("knownAt") @Nullable String knownAt, @Context HttpHeaders headers) {
+  public Response get(@QueryParam("knownAt") @Nullable String knownAt) {
     CaseView view = read(knownAt);
-    return ResponseContentTag.conditionalResponse(CaseResponse.of(view), knownAt, headers)
-        .tag(view.tag())
-        .build();
+    return conditionalResponse(CaseResponse.of(view), knownAt).tag(view.tag()).build();
   }
 
   /** Returns only the named parts of a case. */
   @GET
   @Path("{reference}/parts")
   public Response parts(
-      @QueryParam("only") @Nullable String only,
-      @QueryParam("knownAt") @Nullable String knownAt,
-      @Context HttpHeaders headers) {
+      @QueryParam("only") @Nullable String only, @QueryParam("knownAt") @Nullable String knownAt) {
     CasePartsResponse.Selection asked = CasePartsResponse.Selection.of(only);
     CaseView view = read(knownAt);
-    return ResponseContentTag.conditionalResponse(
-            asked.from(CaseResponse.of(view)), knownAt, headers)
-        .tag(view.tag())
-        .build();
+    return conditionalResponse(asked.from(CaseResponse.of(view)), knownAt).tag(view.tag()).build();
   }
 
   /** Loads the case. Access is checked and logged however little of it is returned. */
   private CaseView read(@Nullable String knownAt) {
     TenantUser user = user();
     Optional<Instant> at = QueryParams.past("knownAt", knownAt, clock.instant());
-    return at.flatMap(instant -> caseService.view(user, reference, instant))
-        .or(() -> at.isPresent() ? Optional.empty() : caseService.view(user, reference))
+    if (at.isEmpty()) {
+      return openCase();
+    }
+    return caseService
+        .view(user, reference, at.get())
         .filter(view -> !view.reference().isBlank()) // the case did not exist at that instant
         .orElseThrow(ProblemException::notFound);
   }
@@ -144,10 +137,10 @@ public class CasesResource extends AbstractResource {
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+  public Response record(JsonRequest json) {
     TenantUser user = user();
-    CommandOptionsParser options = new CommandOptionsParser(headers);
-    boolean minimal = ReturnPreference.isMinimal(headers.getHeaderString(ReturnPreference.HEADER));
+    CommandOptionsParser options = commandOptions();
+    boolean minimal = ReturnPreference.isMinimal(header(ReturnPreference.HEADER));
     CaseSubmission submission =
         new CaseSubmission(
             framework -> parse(json, framework, options), options.hasIdempotencyKey(), !minimal);

@@ -16,10 +16,8 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.Compressed;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.HashChainCheckResponse;
 import org.candour.api.common.view.JournalEntryResponse;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalReader;
@@ -37,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 @Compressed
 @RequestScoped
 public class JournalResource extends AbstractResource {
-  @Inject CaseService caseService;
   @Inject AuditTrailService auditTrailService;
 
   /**
@@ -48,8 +45,7 @@ public class JournalResource extends AbstractResource {
   public Journal read(@QueryParam("since") @Nullable String since) {
     long after = QueryParams.nonNegative("since", since);
     TenantUser user = user();
-    CaseView view =
-        caseService.view(user, reference, ReadKind.JOURNAL).orElseThrow(ProblemException::notFound);
+    CaseView view = openCase(ReadKind.JOURNAL);
     List<StoredEntry> stored = auditTrailService.entries(user, reference);
     boolean intact = JournalReader.isIntact(user.partnership(), stored);
     return new Journal(reference, HashChainCheckResponse.of(intact), entries(view, stored, after));

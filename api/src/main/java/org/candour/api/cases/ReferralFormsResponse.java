@@ -67,7 +67,7 @@ public record ReferralFormsResponse(
     return new ReferralFormsResponse(
         framework.version(),
         framework.agencies().values().stream()
-            .filter(agency -> caller.inBusinessUnit() || caller.agencies().contains(agency.id()))
+            .filter(agency -> caller.canActFor(agency.id()))
             .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
             .toList(),
         framework.caseTypes().stream().map(type -> form(type, framework)).toList());

@@ -8,13 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -50,11 +47,10 @@ public class DutiesResource extends AbstractResource {
   @POST
   @Path("{duty}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response record(
-      @PathParam("duty") String duty, JsonRequest json, @Context HttpHeaders headers) {
+  public Response record(@PathParam("duty") String duty, JsonRequest json) {
     TenantUser user = user();
     Command command = MeetingCommandParser.duty(json, duty);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     if (command instanceof ErasureCommand.Erase erases) {
       return RESPONSES.toResponse(dutyService.erase(user, duty, erases, options));

@@ -156,7 +156,7 @@ public final class MeetingCommandParser {
     return new AgendaCommand.DecideItem(
         json.text("item"),
         json.text("option"),
-        FrameworkAnswerParsers.asks(framework).parseAll(json, "answers"),
+        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"),
         votes(json),
         json.optionalSequenceNumber("adopts"));
   }

@@ -9,6 +9,7 @@ import org.candour.api.common.view.JournalEntryResponse;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingStatus;
@@ -148,7 +149,7 @@ public record MeetingResponse(
     String person = invitee.person().value();
     return new ExpectedResponse(
         person,
-        view.names().getOrDefault(person, person),
+        PersonNames.nameOf(view.names(), invitee.person()),
         invitee.seats(),
         invitee.reply().map(meetingAnswered -> meetingAnswered.comes()),
         invitee.reply().flatMap(meetingAnswered -> meetingAnswered.deputy()).map(PersonId::value),

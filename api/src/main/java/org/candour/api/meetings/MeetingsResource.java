@@ -9,7 +9,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -103,14 +102,10 @@ public class MeetingsResource extends AbstractResource {
   @POST
   @Path("bodies/{body}/meetings")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response call(
-      @PathParam("body") String body,
-      JsonRequest json,
-      @Context HttpHeaders headers,
-      @Context UriInfo here) {
+  public Response call(@PathParam("body") String body, JsonRequest json, @Context UriInfo here) {
     TenantUser user = user();
     NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(json, body);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return MEETING_RESPONSES.created(
         meetingService.call(user, body, calls.startsAt(), calls.mode(), options),
@@ -156,15 +151,12 @@ public class MeetingsResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response record(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
+      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
     TenantUser user = user();
     MeetingView view =
         meetingService.view(user, body, meeting).orElseThrow(ProblemException::notFound);
     MeetingCommand command = MeetingCommandParser.read(json, view.framework());
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return MEETING_RESPONSES.toResponse(
         meetingService.execute(

@@ -31,7 +31,7 @@ public class CallerResource extends AbstractResource {
         caller.name(),
         caller.capacities(),
         caller.agencies(),
-        caller.inBusinessUnit(),
+        caller.canManageCases(),
         caller.framework().version());
   }
 

@@ -7,8 +7,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
@@ -45,13 +43,13 @@ public class JoinResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.SIGN_IN)
-  public Response join(JsonRequest json, @Context HttpHeaders headers) {
+  public Response join(JsonRequest json) {
     String[] parts = json.text("link").split("/", -1);
     json.validate();
     String partnership = parts.length < 2 ? "" : parts[parts.length - 2];
     InvitationDetails invited =
         invitationLinks.join(partnership, parts[parts.length - 1], account(), profile());
-    if (invited.status() == Standing.WAITING && knowsWaiting(headers)) {
+    if (invited.status() == Standing.WAITING && knowsWaiting()) {
       return Response.accepted(new Joined(partnership, true)).build();
     }
     boolean joined = invited.status() == Standing.OPEN || invited.status() == Standing.IN;
@@ -61,8 +59,8 @@ public class JoinResource extends AbstractResource {
         id -> new Joined(id, false));
   }
 
-  private static boolean knowsWaiting(HttpHeaders headers) {
-    String date = headers.getHeaderString(ApiVersionFallbacks.HEADER);
+  private boolean knowsWaiting() {
+    String date = header(ApiVersionFallbacks.HEADER);
     return date != null && !LocalDate.parse(date).isBefore(ApiVersionFallbacks.DECEMBER_26);
   }
 

@@ -8,8 +8,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -83,11 +81,11 @@ public class PeopleResource extends AbstractResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+  public Response record(JsonRequest json) {
     TenantUser user = user();
     boolean handsOver = !email.hasServer();
     PeopleCommand command = PeopleCommandParser.read(json, caller().framework(), handsOver);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return responses(user)
         .toResponse(

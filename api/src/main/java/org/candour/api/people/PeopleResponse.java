@@ -271,15 +271,15 @@ public record PeopleResponse(
   private static AppointmentResponse appointment(PeopleView view, AppointmentStatus status) {
     Appointment appointment = status.appointment();
     boolean post = kind(appointment) == Kind.POST;
-    Optional<String> what = AppointmentRowMapper.postOrSeat(appointment.holding());
+    Optional<String> postOrSeat = AppointmentRowMapper.postOrSeat(appointment.holding());
     return new AppointmentResponse(
         status.id(),
         status.sequence(),
         kind(appointment),
         appointment.agency(),
-        what.filter(w -> post),
+        postOrSeat.filter(w -> post),
         AppointmentRowMapper.body(appointment.holding()).filter(body -> !post),
-        what.filter(w -> !post),
+        postOrSeat.filter(w -> !post),
         FrameworkNames.holding(view.framework(), appointment.holding()),
         appointment.from(),
         appointment.until(),
@@ -304,9 +304,8 @@ public record PeopleResponse(
       return State.PLANNED;
     }
     boolean today = view.on().equals(LondonTime.dayOf(view.now()));
-    return (today ? appointment.isActiveAt(view.now()) : appointment.isActiveOn(view.on()))
-        ? State.HELD
-        : State.ENDED;
+    boolean active = today ? appointment.isActiveAt(view.now()) : appointment.isActiveOn(view.on());
+    return active ? State.HELD : State.ENDED;
   }
 
   private static UnheldResponse unheld(VacantAgencyPost vacantAgencyPost) {

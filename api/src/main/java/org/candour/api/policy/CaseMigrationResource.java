@@ -8,15 +8,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -100,10 +97,10 @@ public class CaseMigrationResource extends AbstractResource {
   @Path("{version}/moves")
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.TRIAL)
-  public Response startMigration(JsonRequest json, @Context HttpHeaders headers) {
+  public Response startMigration(JsonRequest json) {
     CaseMigrationCommand.MoveCases command =
         new CaseMigrationCommand.MoveCases(versionNumber(), List.copyOf(json.texts("cases")));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         caseMigrationService.begin(user(), command, options),
@@ -120,9 +117,7 @@ public class CaseMigrationResource extends AbstractResource {
     boolean published =
         partnershipService.frameworks(caller.user()).stream()
             .anyMatch(storedFramework -> storedFramework.version() == asked);
-    if (!published || !(caller.inBusinessUnit() || caller.scrutineer())) {
-      throw ProblemException.notFound();
-    }
+    require(published && caller.canReadDrafts());
     return caseMigrationService
         .view(caller.user(), asked)
         .map(CaseMigrationResponse::of)

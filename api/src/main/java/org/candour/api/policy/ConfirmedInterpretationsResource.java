@@ -6,12 +6,9 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.policy.VersionService;
@@ -26,13 +23,13 @@ public class ConfirmedInterpretationsResource extends AbstractResource {
   /** Confirms how the policy in force interprets a rule. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response confirm(JsonRequest json, @Context HttpHeaders headers) {
+  public Response confirm(JsonRequest json) {
     String rule = json.text("rule");
     json.validate();
     return PolicyVersionResponse.execute(
         versionService,
         user(),
         new PolicyVersionCommand.ConfirmReading(rule),
-        new CommandOptionsParser(headers).idempotencyKeyOnly());
+        commandOptions().idempotencyKeyOnly());
   }
 }

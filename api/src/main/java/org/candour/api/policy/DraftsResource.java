@@ -10,26 +10,21 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
@@ -40,6 +35,8 @@ import org.candour.application.policy.SetAsideDraftView;
 import org.candour.application.policy.VersionService;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
+import org.candour.config.review.DraftReview;
+import org.candour.config.review.DraftReviewService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -53,26 +50,9 @@ public class DraftsResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
 
-  /** Parsers for the draft commands other than editing, by {@code do} value. */
-  private static final Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> ACTS =
-      Map.of(
-          "undo", DraftsResource::undo,
-          "set-aside", (json, draft) -> new PolicyDraftCommand.SetDraftAside(draft),
-          "throw-away",
-              (json, draft) ->
-                  new PolicyDraftCommand.ThrowAwayDrafts(
-                      Map.of(
-                          draft,
-                          json.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0))),
-          "take-up", (json, draft) -> new PolicyDraftCommand.TakeUpDraft(draft),
-          "update",
-              (json, draft) ->
-                  new PolicyDraftCommand.UpdateDraft(
-                      draft, json.optionalOneOf("keeps", Map.of("ours", true, "theirs", false))));
-
   @Inject DraftService draftService;
   @Inject VersionService versionService;
-  @Inject Casework casework;
+  @Inject DraftReviewService reviews;
 
   /** Lists all drafts, newest first. */
   @GET
@@ -90,10 +70,10 @@ public class DraftsResource extends AbstractResource {
             .toList());
   }
 
-  /** Begin one, with the version in force, another, a template or a bundled update. */
+  /** Begins a draft with the version in force, another, a template or a bundled update. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response create(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+  public Response create(JsonRequest json, @Context UriInfo here) {
     TenantUser user = user();
     Optional<Integer> version = json.optionalSequenceNumber("version").map(Math::toIntExact);
     Optional<String> template = json.optionalText("template");
@@ -114,8 +94,7 @@ public class DraftsResource extends AbstractResource {
             .orElseGet(() -> new PolicyDraftCommand.BeginDraft(version, Optional.empty()));
     return responses()
         .created(
-            draftService.execute(
-                user, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+            draftService.execute(user, begin, commandOptions().idempotencyKeyOnly()),
             here,
             draft -> draft.draft().id());
   }
@@ -133,35 +112,27 @@ public class DraftsResource extends AbstractResource {
   @Path("{draft}/review")
   @RateLimited(RateLimit.POLICY)
   public DraftReviewResponse review(@PathParam("draft") String draft) {
-    return new DraftReviewer(casework, user(), requireDraft(draft)).response();
+    TenantUser user = user();
+    DraftView view = requireDraft(draft);
+    Optional<DraftReview> review = reviews.review(user, view.base(), view.policy());
+    if (review.isEmpty()) {
+      return DraftReviewResponse.none();
+    }
+    return DraftReviewResponse.of(review.get().comparison(), reviews.effects(user, view), review);
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */
   @POST
   @Path("{draft}")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response act(
-      @PathParam("draft") String draft, JsonRequest json, @Context HttpHeaders headers) {
+  public Response act(@PathParam("draft") String draft, JsonRequest json) {
     TenantUser user = user();
     // a missing draft gives 404 before the body is validated
-    DraftReviewer reviewer = new DraftReviewer(casework, user, requireDraft(draft));
-    Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> acts = new HashMap<>(ACTS);
-    acts.put("answer", (rest, id) -> reviewer.answer(rest));
-    acts.put("merge-organisations", (rest, id) -> reviewer.merge(rest));
     PolicyDraftCommand command =
-        json.oneOf(
-                "do",
-                acts,
-                (rest, id) -> {
-                  rest.ignoreUnknownFields();
-                  return new PolicyDraftCommand.SetDraftAside(id);
-                })
-            .apply(json, draft);
+        new DraftCommandParser(draftService, reviews, user, requireDraft(draft)).parse(json);
     json.validate();
     return responses()
-        .toResponse(
-            draftService.execute(
-                user, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
+        .toResponse(draftService.execute(user, command, commandOptions().idempotencyKeyOnly()));
   }
 
   /** Replaces the policy text, based on the revision in {@code If-Match}. */
@@ -170,9 +141,8 @@ public class DraftsResource extends AbstractResource {
   @Consumes(YAML)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.POLICY)
-  public Response text(
-      @PathParam("draft") String draft, byte[] yaml, @Context HttpHeaders headers) {
-    return write(draft, headers, old -> new PolicyText(decodeText(yaml), old.examples()));
+  public Response text(@PathParam("draft") String draft, byte[] yaml) {
+    return write(draft, old -> new PolicyText(decodeText(yaml), old.examples()));
   }
 
   /** Replaces the examples, based on the revision in {@code If-Match}. */
@@ -181,9 +151,8 @@ public class DraftsResource extends AbstractResource {
   @Consumes(YAML)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.POLICY)
-  public Response examples(
-      @PathParam("draft") String draft, byte[] yaml, @Context HttpHeaders headers) {
-    return write(draft, headers, old -> new PolicyText(old.text(), decodeText(yaml)));
+  public Response examples(@PathParam("draft") String draft, byte[] yaml) {
+    return write(draft, old -> new PolicyText(old.text(), decodeText(yaml)));
   }
 
   /** Submits a draft for approval. Its examples are run first. */
@@ -191,8 +160,7 @@ public class DraftsResource extends AbstractResource {
   @Path("{draft}/proposal")
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.TRIAL)
-  public Response send(
-      @PathParam("draft") String draft, JsonRequest json, @Context HttpHeaders headers) {
+  public Response send(@PathParam("draft") String draft, JsonRequest json) {
     int revision = json.number("revision");
     LocalDate from = json.day("inForceFrom");
     String summary = json.narrative("summary");
@@ -201,21 +169,13 @@ public class DraftsResource extends AbstractResource {
         versionService,
         user(),
         new PolicyVersionCommand.SendDraft(draft, revision, from, summary),
-        new CommandOptionsParser(headers).idempotencyKeyOnly());
+        commandOptions().idempotencyKeyOnly());
   }
 
-  private static PolicyDraftCommand undo(JsonRequest json, String draft) {
-    int revision = json.number("revision");
-    return json.optionalSequenceNumber("upTo")
-        .map(upTo -> (int) Math.min(upTo, Integer.MAX_VALUE))
-        .<PolicyDraftCommand>map(upTo -> new PolicyDraftCommand.UndoUpTo(draft, revision, upTo))
-        .orElseGet(() -> new PolicyDraftCommand.UndoRevision(draft, revision));
-  }
-
-  private Response write(String draft, HttpHeaders headers, UnaryOperator<PolicyText> change) {
+  private Response write(String draft, UnaryOperator<PolicyText> change) {
     TenantUser user = user();
     requireDraft(draft);
-    int seen = revision(new CommandOptionsParser(headers).requireIfMatch());
+    int seen = revision(commandOptions().requireIfMatch());
     PolicyText old =
         draftService.text(user, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
     PolicyText policyText = change.apply(old);
@@ -225,7 +185,7 @@ public class DraftsResource extends AbstractResource {
                 user,
                 new PolicyDraftCommand.ReviseDraft(
                     draft, seen, policyText.text(), policyText.examples()),
-                new CommandOptionsParser(headers).idempotencyKeyOnly()));
+                commandOptions().idempotencyKeyOnly()));
   }
 
   /** Decodes uploaded YAML in any supported encoding, rejecting content that is not text. */

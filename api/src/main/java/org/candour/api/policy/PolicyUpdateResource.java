@@ -54,7 +54,9 @@ public class PolicyUpdateResource extends AbstractResource {
           offer.update().notes(),
           offer.changes(),
           offer.update().conflicts().stream()
-              .map(clash -> new ConflictResponse(clash.path(), clash.newest(), clash.mine()))
+              .map(
+                  conflict ->
+                      new ConflictResponse(conflict.path(), conflict.newest(), conflict.mine()))
               .toList());
     }
   }

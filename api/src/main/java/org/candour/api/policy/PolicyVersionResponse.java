@@ -89,9 +89,12 @@ public record PolicyVersionResponse(
 
   /** Executes a command on a version and returns its new status or the refusal. */
   static Response execute(
-      VersionService versions, TenantUser user, PolicyVersionCommand what, CommandOptions options) {
+      VersionService versions,
+      TenantUser user,
+      PolicyVersionCommand command,
+      CommandOptions options) {
     return OutcomeResponses.withoutETag(
-        versions.execute(user, what, options),
+        versions.execute(user, command, options),
         Response.Status.OK,
         view -> of(view, versions, user));
   }

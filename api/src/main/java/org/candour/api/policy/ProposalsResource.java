@@ -8,21 +8,18 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.casemigration.DryRunService;
-import org.candour.config.review.DraftComparison;
+import org.candour.config.review.DraftReviewService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -39,6 +36,7 @@ public class ProposalsResource extends AbstractResource {
 
   private static final Map<String, Boolean> ANSWERS = Map.of("approve", true, "return", false);
 
+  @Inject DraftReviewService reviews;
   @Inject VersionService versionService;
   @Inject DryRunService dryRunService;
 
@@ -50,7 +48,7 @@ public class ProposalsResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.TRIAL)
-  public Response propose(JsonRequest json, @Context HttpHeaders headers) {
+  public Response propose(JsonRequest json) {
     PolicyVersionCommand.ProposeText proposed =
         new PolicyVersionCommand.ProposeText(
             json.verbatim("text", MAX_DOCUMENT_LENGTH),
@@ -60,7 +58,7 @@ public class ProposalsResource extends AbstractResource {
             json.flag("undoes"));
     json.validate();
     return PolicyVersionResponse.execute(
-        versionService, user(), proposed, new CommandOptionsParser(headers).idempotencyKeyOnly());
+        versionService, user(), proposed, commandOptions().idempotencyKeyOnly());
   }
 
   /** Returns a version submitted for approval. */
@@ -77,11 +75,8 @@ public class ProposalsResource extends AbstractResource {
   public DraftReviewResponse changes(@PathParam("version") String version) {
     TenantUser user = user();
     VersionView view = requireVersion(version);
-    return versionService
-        .find(user, view.basedOn())
-        .flatMap(VersionView::policy)
-        .flatMap(
-            base -> view.policy().flatMap(policy -> DraftComparison.of(base.text(), policy.text())))
+    return reviews
+        .compare(user, view)
         .map(
             comparison ->
                 DraftReviewResponse.of(
@@ -93,8 +88,7 @@ public class ProposalsResource extends AbstractResource {
   @POST
   @Path("{version}/answer")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response answer(
-      @PathParam("version") String version, JsonRequest json, @Context HttpHeaders headers) {
+  public Response answer(@PathParam("version") String version, JsonRequest json) {
     boolean approve = json.oneOf("answer", ANSWERS, false);
     String text = json.text("sha256");
     String reason = approve ? "" : json.narrative("reason");
@@ -106,7 +100,7 @@ public class ProposalsResource extends AbstractResource {
         approve
             ? new PolicyVersionCommand.ApproveVersion(number, text)
             : new PolicyVersionCommand.ReturnVersion(number, text, reason),
-        new CommandOptionsParser(headers).idempotencyKeyOnly());
+        commandOptions().idempotencyKeyOnly());
   }
 
   private VersionView requireVersion(String version) {

@@ -9,13 +9,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -40,15 +37,14 @@ public class VersionsResource extends AbstractResource {
   @POST
   @Path("{version}/withdrawal")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response withdraw(
-      @PathParam("version") String version, JsonRequest json, @Context HttpHeaders headers) {
+  public Response withdraw(@PathParam("version") String version, JsonRequest json) {
     String reason = json.narrative("reason");
     json.validate();
     return PolicyVersionResponse.execute(
         versionService,
         user(),
         new PolicyVersionCommand.WithdrawVersion(requireVersion(version).version(), reason),
-        new CommandOptionsParser(headers).idempotencyKeyOnly());
+        commandOptions().idempotencyKeyOnly());
   }
 
   /** Compares a version with another, by default its base version. */

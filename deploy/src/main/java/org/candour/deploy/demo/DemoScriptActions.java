@@ -103,7 +103,7 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
             json.text("review"),
             json.text("save"),
             json.text("agency"),
-            FrameworkAnswerParsers.asks(framework).parseAll(json, "answers"),
+            FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"),
             Map.of());
     json.validate();
     DemoScriptRunner.requireSuccess(

@@ -145,7 +145,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   }
 
   private void openMatter(TenantUser user, String type, JsonRequest json) {
-    Map<String, Value> answers = FrameworkAnswerParsers.asks(framework).parseAll(json, "answers");
+    Map<String, Value> answers =
+        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers");
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
     variables.put(
@@ -193,7 +194,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     }
     JsonRequest json = JsonRequest.of(line);
     CommissionCommand command =
-        CommissionCommandParser.read(json, FrameworkAnswerParsers.asks(framework), true);
+        CommissionCommandParser.read(json, FrameworkAnswerParsers.questions(framework), true);
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
     requireSuccess(casework.commissions().execute(user, reference(), command, options));

@@ -32,7 +32,7 @@ record DraftCommandHandler(DraftQueries queries) {
   private static final Duration REVISION_RETENTION = Duration.ofDays(90);
 
   DraftView execute(PolicyDraftCommand command) {
-    if (!queries.request().caller().inBusinessUnit()) {
+    if (!queries.request().caller().canEditPolicy()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Tell the business unit what you would change."));
@@ -265,21 +265,21 @@ record DraftCommandHandler(DraftQueries queries) {
       return queries.view(draft);
     }
     PolicyText old = queries.published(draft.basedOn()).orElseThrow();
-    PolicyText policyText = queries.published(version).orElseThrow();
+    PolicyText theirs = queries.published(version).orElseThrow();
     PolicyText newest = queries.newest(draft);
-    PolicyText otherPolicyText =
+    PolicyText ours =
         queries.renumberNewRules(
             old,
-            policyText,
+            theirs,
             new PolicyText(
                 queries.texts().withoutSubmissionFields(newest.text(), old.text()),
                 newest.examples()));
-    PolicyText text =
-        keeps.isEmpty()
-            ? merge(draft, old, policyText, otherPolicyText)
-            : keeps.get()
-                ? forceMerge(old, policyText, otherPolicyText)
-                : forceMerge(old, otherPolicyText, policyText);
+    PolicyText text;
+    if (keeps.isEmpty()) {
+      text = merge(draft, old, theirs, ours);
+    } else {
+      text = keeps.get() ? forceMerge(old, theirs, ours) : forceMerge(old, ours, theirs);
+    }
     DraftRow next = draft.rebasedOn(version);
     queries.store().update(queries.partnership(), next);
     return save(next, Kind.UPDATED, 0, text);

@@ -139,7 +139,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
    * Returns whether the caller may see drafts and proposals, as an author, approver or scrutineer.
    */
   boolean maySeeDrafts() {
-    return request.caller().maySeeAccessLog() || isApprover();
+    return request.caller().canReadDrafts() || isApprover();
   }
 
   /** Returns a published version with its examples. */

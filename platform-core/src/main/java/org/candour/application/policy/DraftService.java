@@ -30,7 +30,7 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   /** Returns the open draft to the business unit, if an approver has returned it. */
   public static Optional<DraftView> returned(RequestContext request, ReferenceDataCache cache) {
     DraftQueries drafts = DraftQueries.of(request, cache);
-    return request.caller().inBusinessUnit()
+    return request.caller().canEditPolicy()
         ? drafts.open().filter(draft -> !drafts.returned(draft).isEmpty()).map(drafts::view)
         : Optional.empty();
   }

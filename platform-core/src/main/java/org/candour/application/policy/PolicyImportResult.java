@@ -96,22 +96,15 @@ public record PolicyImportResult(
         .toList();
   }
 
-  private static String describe(ChangedSentence changedSentence) {
-    return changedSentence.chapter()
-        + ": "
-        + (changedSentence.was().isEmpty()
-            ? "a later version removed this, but your text includes it: “"
-                + changedSentence.is()
-                + "”."
-            : changedSentence.is().isEmpty()
-                ? "a later version added this, but your text does not include it: “"
-                    + changedSentence.was()
-                    + "”."
-                : "a later version says “"
-                    + changedSentence.was()
-                    + "”, but your text says “"
-                    + changedSentence.is()
-                    + "”.");
+  private static String describe(ChangedSentence change) {
+    String start = change.chapter() + ": a later version ";
+    if (change.was().isEmpty()) {
+      return start + "removed this, but your text includes it: “" + change.is() + "”.";
+    }
+    if (change.is().isEmpty()) {
+      return start + "added this, but your text does not include it: “" + change.was() + "”.";
+    }
+    return start + "says “" + change.was() + "”, but your text says “" + change.is() + "”.";
   }
 
   private static boolean same(PolicyTextService texts, PolicyText policyText, PolicyText other) {

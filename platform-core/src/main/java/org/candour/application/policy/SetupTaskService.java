@@ -18,7 +18,7 @@ public record SetupTaskService(QueryRunner queries) {
   /** The same within a request, but empty unless the partnership started from a template. */
   public static Optional<SetupTaskState> begun(RequestContext request) {
     ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
-    return request.caller().inBusinessUnit()
+    return request.caller().canEditPolicy()
             && repository.template(request.partnership()).isPresent()
         ? Optional.of(new SetupTaskState(true, repository.reviewedSentences(request.partnership())))
         : Optional.empty();
@@ -26,7 +26,7 @@ public record SetupTaskService(QueryRunner queries) {
 
   private static Optional<SetupTaskState> load(RequestContext request) {
     ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
-    return request.caller().inBusinessUnit()
+    return request.caller().canEditPolicy()
         ? Optional.of(
             new SetupTaskState(
                 repository.template(request.partnership()).isPresent(),
@@ -43,7 +43,7 @@ public record SetupTaskService(QueryRunner queries) {
         .read(
             user,
             request -> {
-              boolean may = request.caller().inBusinessUnit() && !request.caller().closed();
+              boolean may = request.caller().canEditPolicy() && !request.caller().closed();
               if (may) {
                 request
                     .tx()

@@ -171,7 +171,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
 
   /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
   private int propose(PolicyVersionCommand.ProposeText proposeText) {
-    if (!queries.request().caller().inBusinessUnit()) {
+    if (!queries.request().caller().canEditPolicy()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Ask the business unit to do it."));

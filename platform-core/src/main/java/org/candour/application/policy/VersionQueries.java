@@ -109,7 +109,7 @@ record VersionQueries(
         answers(stored.version()),
         queries.request().data().names(),
         false,
-        status == Status.SCHEDULED && queries.request().caller().inBusinessUnit(),
+        status == Status.SCHEDULED && queries.request().caller().canEditPolicy(),
         approved.stream()
             .flatMap(proposedVersion -> proposedVersion.answer().stream())
             .flatMap(answer -> answer.verdict().marks().stream())

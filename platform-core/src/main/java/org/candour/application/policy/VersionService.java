@@ -10,6 +10,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -204,7 +205,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
             user,
             request ->
                 Optional.of(request)
-                    .filter(requestContext -> requestContext.caller().inBusinessUnit())
+                    .filter(requestContext -> requestContext.caller().canEditPolicy())
                     .map(
                         requestContext ->
                             new PolicyFileImporter(DraftQueries.of(requestContext, queries.cache()))
@@ -216,12 +217,12 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   public Outcome<VersionView> execute(
       TenantUser user, PolicyVersionCommand command, CommandOptions options) {
     // examples take seconds, so run them before the transaction; a revision's text is immutable
-    List<Reason> against = new ArrayList<>();
+    List<Reason> refusals = new ArrayList<>();
     if (command instanceof PolicyVersionCommand.SendDraft sendDraft
         && hasValidDate(user, sendDraft)) {
       new DraftService(runner, queries)
           .text(user, sendDraft.draft(), sendDraft.seen())
-          .ifPresent(text -> against.addAll(validate(user, text)));
+          .ifPresent(text -> refusals.addAll(validate(user, text)));
     }
     Optional<PolicyText> checked =
         command instanceof PolicyVersionCommand.ProposeText proposeText
@@ -230,31 +231,38 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
                 .filter(text -> proposeText.undoes() || !text.asks())
                 .map(PolicyImportResult::policy)
             : Optional.empty();
-    checked.ifPresent(policy -> against.addAll(validate(user, policy)));
+    checked.ifPresent(policy -> refusals.addAll(validate(user, policy)));
     Outcome<Integer> outcome =
         runner.write(
             user,
             command,
             options,
             Optional.empty(),
-            context -> {
-              if (!against.isEmpty()) {
-                throw RollbackException.refused(against);
-              }
-              DraftQueries draftQueries = DraftQueries.of(context.request(), queries.cache());
-              if (checked.isPresent()
-                  && command instanceof PolicyVersionCommand.ProposeText otherProposeText
-                  && !new PolicyFileImporter(draftQueries)
-                      .merge(otherProposeText)
-                      .policy()
-                      .equals(checked.get())) {
-                throw RollbackException.refused(OVERTAKEN);
-              }
-              int version = new VersionCommandHandler(draftQueries, context).execute(command);
-              return new CommandRunner.Written<>(version, Integer.toString(version));
-            },
-            where -> Optional.of(Integer.valueOf(where)));
+            context -> record(context, command, refusals, checked),
+            key -> Optional.of(Integer.valueOf(key)));
     return reload(user, outcome);
+  }
+
+  /** Runs the command, unless its text failed the checks or has changed since they ran. */
+  private CommandRunner.Written<Integer> record(
+      CommandContext context,
+      PolicyVersionCommand command,
+      List<Reason> refusals,
+      Optional<PolicyText> checked) {
+    if (!refusals.isEmpty()) {
+      throw RollbackException.refused(refusals);
+    }
+    DraftQueries draftQueries = DraftQueries.of(context.request(), queries.cache());
+    if (checked.isPresent()
+        && command instanceof PolicyVersionCommand.ProposeText proposeText
+        && !new PolicyFileImporter(draftQueries)
+            .merge(proposeText)
+            .policy()
+            .equals(checked.get())) {
+      throw RollbackException.refused(OVERTAKEN);
+    }
+    int version = new VersionCommandHandler(draftQueries, context).execute(command);
+    return new CommandRunner.Written<>(version, Integer.toString(version));
   }
 
   /** Checks the effective date first, which is much cheaper than running the examples. */
@@ -279,9 +287,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   /** Reloads the version, because a publication is visible only from the next transaction. */
   private Outcome<VersionView> reload(TenantUser user, Outcome<Integer> outcome) {
     if (outcome instanceof Outcome.Done<Integer> done) {
-      return find(user, done.result())
-          .<Outcome<VersionView>>map(Outcome.Done::new)
-          .orElseGet(() -> new Outcome.NotFound<>("version"));
+      return Outcome.of(find(user, done.result()), "version");
     }
     if (outcome instanceof Outcome.Refused<Integer> refused) {
       return new Outcome.Refused<>(refused.reasons());

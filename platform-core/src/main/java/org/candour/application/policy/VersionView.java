@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
@@ -74,6 +75,27 @@ public record VersionView(
     answers = List.copyOf(answers);
     names = Map.copyOf(names);
     noted = List.copyOf(noted);
+  }
+
+  public boolean isPending() {
+    return proposed.filter(ProposedVersion::isPending).isPresent();
+  }
+
+  /** Whether the viewer may return it for changes. */
+  public boolean canReturn(Caller viewer) {
+    return isPending() && (viewer.canEditPolicy() || approves);
+  }
+
+  public boolean canStartDryRun(Caller viewer) {
+    return viewer.canEditPolicy() || approves;
+  }
+
+  public boolean canSeeDryRun(Caller viewer) {
+    return viewer.canReadDrafts() || approves;
+  }
+
+  public boolean canMigrateCases(Caller viewer) {
+    return viewer.canEditPolicy() && status == Status.IN_FORCE;
   }
 
   /** Returns whether the version awaits approval or its effective date. */

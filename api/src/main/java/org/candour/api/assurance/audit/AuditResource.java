@@ -8,12 +8,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -69,10 +66,10 @@ public class AuditResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+  public Response write(JsonRequest json) {
     TenantUser user = caller().user();
     AuditCommand command = AuditCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         auditService.execute(user, reference, command, options),

@@ -7,12 +7,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -44,10 +41,10 @@ public class CaseLearningResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response execute(JsonRequest json, @Context HttpHeaders headers) {
+  public Response execute(JsonRequest json) {
     TenantUser user = caller().user();
     LearningCommand command = LearningCommandParser.read(json, !email.hasServer());
-    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
+    CommandOptions options = commandOptions().parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
         learningService.execute(user, reference, command, options),

@@ -62,17 +62,7 @@ public class SurveyLinkResource {
         answers.isEmpty()
             ? surveyService.open(partnership, secret)
             : surveyService.reply(partnership, secret, answers);
-    List<Reason> refusals =
-        answers.isEmpty()
-                || survey.status() == SurveyService.Status.OPEN
-                || survey.status() == SurveyService.Status.RECEIVED
-            ? survey.errors()
-            : List.of(
-                Reason.integrity(
-                    "link",
-                    survey.status() == SurveyService.Status.USED
-                        ? "This link has already been used."
-                        : "This link does not work. It may have expired."));
+    List<Reason> refusals = answers.isEmpty() ? survey.errors() : replyRefusals(survey);
     return OutcomeResponses.withoutETag(
         refusals.isEmpty()
             ? new Outcome.Done<>(survey)
@@ -88,5 +78,13 @@ public class SurveyLinkResource {
                             SurveyQuestionResponse.of(
                                 new SurveyResults.QuestionResult(question, List.of(), List.of())))
                     .toList()));
+  }
+
+  private static List<Reason> replyRefusals(SurveyService.SurveyForm survey) {
+    return switch (survey.status()) {
+      case OPEN, RECEIVED -> survey.errors();
+      case USED -> List.of(Reason.integrity("link", "This link has already been used."));
+      default -> List.of(Reason.integrity("link", "This link does not work. It may have expired."));
+    };
   }
 }

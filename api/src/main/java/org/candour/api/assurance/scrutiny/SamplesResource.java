@@ -9,12 +9,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -51,13 +49,13 @@ public class SamplesResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public Response draw(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+  public Response draw(JsonRequest json, @Context UriInfo here) {
     SamplingCommand.DrawSample command =
         new SamplingCommand.DrawSample(
             new SamplingFrame(json.day("from"), json.day("to"), json.optionalText("concept")),
             json.number("size"),
             json.text("seed"));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.createdWithoutETag(
         scrutinyService.draw(user(), command, options),

@@ -9,12 +9,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -49,11 +47,11 @@ public class ScrutinyAuditsResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response begin(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+  public Response begin(JsonRequest json, @Context UriInfo here) {
     TenantUser user = caller().user();
     ScrutinyAuditCommand.BeginScrutinyAudit command =
         new ScrutinyAuditCommand.BeginScrutinyAudit(json.text("type"));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.createdWithoutETag(
         audits().begin(user, command, options),
@@ -72,9 +70,9 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+  public Response write(JsonRequest json) {
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.read(json, audit().type());
-    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         audits().execute(user(), reference, command, options),

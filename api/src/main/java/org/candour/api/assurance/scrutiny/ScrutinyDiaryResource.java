@@ -6,12 +6,9 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
@@ -31,10 +28,10 @@ public class ScrutinyDiaryResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ScrutinyAuditsResource.MAX_BODY_BYTES)
-  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+  public Response write(JsonRequest json) {
     TenantUser user = caller().user();
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.readDiary(json);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         scrutinyAuditService.diary(user, command, options),

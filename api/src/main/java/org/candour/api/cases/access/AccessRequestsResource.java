@@ -6,12 +6,9 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -40,13 +37,13 @@ public class AccessRequestsResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response requestAccess(JsonRequest json, @Context HttpHeaders headers) {
+  public Response requestAccess(JsonRequest json) {
     TenantUser user = caller().user();
-    AccessRequestCommand.AskAccess asks = AccessCommandParser.request(json);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    AccessRequestCommand.AskAccess command = AccessCommandParser.request(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        accessService.requestAccess(user, asks.reference(), asks.reason(), options),
+        accessService.requestAccess(user, command.reference(), command.reason(), options),
         Response.Status.ACCEPTED,
         asked -> new Asked(ACKNOWLEDGEMENT));
   }

@@ -1,7 +1,6 @@
 package org.candour.api.cases.family;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -9,8 +8,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.cases.CaseService;
-import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Genogram;
 import org.candour.http.DownloadResponses;
 
@@ -18,24 +15,19 @@ import org.candour.http.DownloadResponses;
 @Path("partnerships/{partnership}/cases/{reference}/family")
 @RequestScoped
 public class FamilyResource extends AbstractResource {
-  @Inject CaseService caseService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public FamilyResponse read() {
-    return FamilyResponse.of(open());
+    return FamilyResponse.of(openCase());
   }
 
   /** Responds 404 if the caller can see no relative. */
   @GET
   @Path("genogram")
   public Response genogram() {
-    return Genogram.of(open())
+    return Genogram.of(openCase())
         .map(genogram -> DownloadResponses.svg("Genogram", genogram.drawing()))
         .orElseThrow(ProblemException::notFound);
-  }
-
-  private CaseView open() {
-    return caseService.view(user(), reference).orElseThrow(ProblemException::notFound);
   }
 }

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.problem.ProblemException;
@@ -70,21 +69,19 @@ public abstract class AbstractFilesResource extends AbstractResource {
       @Nullable String replaces,
       @Nullable String matchReason,
       InputStream content,
-      HttpHeaders headers,
       UriInfo here)
       throws IOException {
     TenantUser user = user();
-    IncomingFile file = parseUpload(name, content, replaces, headers);
+    IncomingFile file = parseUpload(name, content, replaces);
     return OutcomeResponses.createdWithoutETag(
-        attachments.attach(
-            user, target, file, new CommandOptionsParser(headers).sharingFile(matchReason)),
+        attachments.attach(user, target, file, commandOptions().sharingFile(matchReason)),
         here,
         FileView::id,
         AttachmentResponse::of);
   }
 
-  private static IncomingFile parseUpload(
-      @Nullable String name, InputStream content, @Nullable String replaces, HttpHeaders headers) {
+  private IncomingFile parseUpload(
+      @Nullable String name, InputStream content, @Nullable String replaces) {
     if (name == null || name.isBlank()) {
       throw InvalidRequestException.of("name", "Send the file name, such as “?name=Report.pdf”.");
     }
@@ -96,6 +93,6 @@ public abstract class AbstractFilesResource extends AbstractResource {
         name,
         content,
         Optional.ofNullable(replaces).map(Long::valueOf),
-        BodySizeLimits.declaredLength(headers.getHeaderString(HttpHeaders.CONTENT_LENGTH)));
+        BodySizeLimits.declaredLength(header(HttpHeaders.CONTENT_LENGTH)));
   }
 }

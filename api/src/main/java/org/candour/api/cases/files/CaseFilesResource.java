@@ -7,7 +7,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -44,7 +43,6 @@ public class CaseFilesResource extends AbstractFilesResource {
       @QueryParam("replaces") @Nullable String replaces,
       @QueryParam("matchReason") @Nullable String matchReason,
       InputStream content,
-      @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
     AttachmentTarget target =
@@ -53,7 +51,7 @@ public class CaseFilesResource extends AbstractFilesResource {
             stepKey(review, step),
             Optional.ofNullable(agency),
             Optional.ofNullable(document));
-    return upload(target, name, replaces, matchReason, content, headers, here);
+    return upload(target, name, replaces, matchReason, content, here);
   }
 
   private static Optional<ReviewStepKey> stepKey(@Nullable String review, @Nullable String step) {

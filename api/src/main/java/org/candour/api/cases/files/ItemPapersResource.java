@@ -8,7 +8,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -47,9 +46,8 @@ public class ItemPapersResource extends AbstractFilesResource {
       @QueryParam("replaces") @Nullable String replaces,
       @QueryParam("matchReason") @Nullable String matchReason,
       InputStream content,
-      @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
-    return upload(target(), name, replaces, matchReason, content, headers, here);
+    return upload(target(), name, replaces, matchReason, content, here);
   }
 }

@@ -8,13 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -65,15 +62,14 @@ public class MattersResource extends AbstractResource {
   @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response open(
-      @PathParam("register") String type, JsonRequest json, @Context HttpHeaders headers) {
+  public Response open(@PathParam("register") String type, JsonRequest json) {
     Caller caller = caller();
     if (caller.framework().pathway(type).filter(ReviewType::isMatter).isEmpty()) {
       throw ProblemException.notFound();
     }
     Map<String, Value> answers =
-        FrameworkAnswerParsers.asks(caller.framework()).parseAll(json, "answers");
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+        FrameworkAnswerParsers.questions(caller.framework()).parseAll(json, "answers");
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         matterService.open(caller.user(), type, answers, options),

@@ -7,16 +7,12 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
-import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.common.command.CommandOptions;
@@ -32,25 +28,22 @@ public class SharedNotesResource extends AbstractResource {
 
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject CaseService caseService;
   @Inject SharedNoteService sharedNoteService;
 
   @GET
   public SharedNotesResponse list() {
-    return caseService
-        .view(user(), reference)
-        .filter(SharedNote::areVisible)
-        .map(SharedNotesResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    CaseView view = openCase();
+    require(SharedNote.areVisible(view));
+    return SharedNotesResponse.of(view);
   }
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response add(JsonRequest json, @Context HttpHeaders headers) {
+  public Response add(JsonRequest json) {
     TenantUser user = caller().user();
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
-    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         sharedNoteService.add(user, reference, command, options),

@@ -37,26 +37,24 @@ public record RequestReceiptResponse(
   /** An invitation link for the caller to pass on to the named person. */
   public record LinkResponse(String name, PeopleResponse.InvitationLinkResponse link) {}
 
-  static RequestReceiptResponse of(Optional<RequestReceipt> receipt) {
-    return receipt
-        .map(
-            found ->
-                new RequestReceiptResponse(
-                    false,
-                    found.emailsSent(),
-                    found.waiting(),
-                    found.dueBy(),
-                    found.deliveries().stream().map(RequestReceiptResponse::toResponse).toList(),
-                    found.links().stream()
-                        .map(
-                            link ->
-                                new LinkResponse(
-                                    link.name(), PeopleResponse.InvitationLinkResponse.of(link)))
-                        .toList()))
-        .orElseGet(
-            () ->
-                new RequestReceiptResponse(
-                    true, false, false, Optional.empty(), List.of(), List.of()));
+  static RequestReceiptResponse of(Optional<RequestReceipt> result) {
+    if (result.isEmpty()) {
+      return new RequestReceiptResponse(true, false, false, Optional.empty(), List.of(), List.of());
+    }
+    RequestReceipt receipt = result.get();
+    List<LinkResponse> links =
+        receipt.links().stream()
+            .map(
+                link ->
+                    new LinkResponse(link.name(), PeopleResponse.InvitationLinkResponse.of(link)))
+            .toList();
+    return new RequestReceiptResponse(
+        false,
+        receipt.emailsSent(),
+        receipt.waiting(),
+        receipt.dueBy(),
+        receipt.deliveries().stream().map(RequestReceiptResponse::toResponse).toList(),
+        links);
   }
 
   private static DeliveryResponse toResponse(RequestReceipt.Delivery delivery) {

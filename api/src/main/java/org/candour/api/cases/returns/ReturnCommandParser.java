@@ -54,7 +54,7 @@ public final class ReturnCommandParser {
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
-        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(json, "answers"),
+        FrameworkAnswerParsers.questions(returnTarget.framework()).parseAll(json, "answers"),
         revisionsSeen(json));
   }
 
@@ -64,7 +64,7 @@ public final class ReturnCommandParser {
         returnTarget.at().step(),
         returnTarget.at().agency(),
         json.optionalText("answer"),
-        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(json, "answers"),
+        FrameworkAnswerParsers.questions(returnTarget.framework()).parseAll(json, "answers"),
         revisionsSeen(json));
   }
 

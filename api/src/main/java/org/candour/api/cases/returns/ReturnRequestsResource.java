@@ -7,23 +7,17 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.api.people.organisations.OrganisationParser;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.CommandOptions;
@@ -32,7 +26,6 @@ import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint by which the business unit requests and chases the returns of one step. */
@@ -43,7 +36,6 @@ public class ReturnRequestsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
-  @Inject CaseService caseService;
   @Inject ReturnRequestService returnRequestService;
   @Inject EmailAvailability email;
 
@@ -63,24 +55,16 @@ public class ReturnRequestsResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response send(JsonRequest json, @Context HttpHeaders headers) {
+  public Response send(JsonRequest json) {
     TenantUser user = user();
-    CaseView view = caseService.view(user, reference).orElseThrow(ProblemException::notFound);
+    CaseView view = openCase();
     boolean mailServer = email.hasServer();
     ReturnRequestCommand command =
         json.oneOf("do", ACTIONS, Action.REQUEST_RETURNS) == Action.CHASE_RETURNS
             ? new ReturnRequestCommand.ChaseReturns(
                 review, step, json.texts("agencies"), newContacts(json), mailServer)
             : request(json, view, mailServer);
-    CommandOptions options =
-        new CommandOptions(
-            EntryBasis.ACT,
-            Optional.empty(),
-            json.optionalNarrative("why"),
-            Optional.empty(),
-            new CommandOptionsParser(headers).idempotencyKeyOnly().key(),
-            new CommandOptionsParser(headers).strictness(),
-            CommandOptionsParser.matchReason(json));
+    CommandOptions options = commandOptions().sharingWithOverride(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         returnRequestService.execute(user, reference, command, options),
@@ -108,7 +92,7 @@ public class ReturnRequestsResource extends AbstractResource {
         json.optionalNarrative("message"),
         json.optionalDay("dueBy"),
         byAgency(json, "deadlines", each -> each.day("until")),
-        FrameworkAnswerParsers.asks(version).parseAll(json, "answers"),
+        FrameworkAnswerParsers.questions(version).parseAll(json, "answers"),
         mailServer);
   }
 

@@ -8,13 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
@@ -57,14 +54,14 @@ public class ReturnResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+  public Response write(JsonRequest json) {
     TenantUser user = user();
     ReturnView before = requireReturn(user);
     ReturnCommand command =
         ReturnCommandParser.read(json, before.at(), before.inCase().framework());
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
-    String version = headers.getHeaderString(ApiVersionFallbacks.HEADER);
+    String version = header(ApiVersionFallbacks.HEADER);
     if (version == null || LocalDate.parse(version).isBefore(ApiVersionFallbacks.PARTLY_KNOWN)) {
       command = PartialDateRestorer.of(before).apply(command);
     }

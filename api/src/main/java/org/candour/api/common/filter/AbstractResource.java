@@ -3,6 +3,9 @@ package org.candour.api.common.filter;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.candour.api.common.problem.ProblemException;
@@ -19,6 +22,7 @@ import org.candour.application.people.sandbox.SandboxState;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.eclipse.microprofile.jwt.JsonWebToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The context of an API request: who asks, and about which partnership and case. The token
@@ -34,6 +38,10 @@ public abstract class AbstractResource {
   @PathParam("reference")
   @DefaultValue("")
   protected String reference = "";
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  private HttpHeaders headers;
 
   @Inject private JsonWebToken token;
   @Inject private PartnershipService partnerships;
@@ -72,6 +80,30 @@ public abstract class AbstractResource {
   /** Opens the case for a request that reads more than the case itself. */
   protected CaseView openCase(ReadKind kind) {
     return cases.view(user(), reference, kind).orElseThrow(ProblemException::notFound);
+  }
+
+  /** Reads a command's options from this request. */
+  protected CommandOptionsParser commandOptions() {
+    return new CommandOptionsParser(headers);
+  }
+
+  protected @Nullable String header(String name) {
+    return headers.getHeaderString(name);
+  }
+
+  /** Responds with the body and its content tag, or with 304 if the client already has it. */
+  protected Response.ResponseBuilder conditionalResponse(
+      ResponseContentTag.Timed body, @Nullable String knownAt) {
+    return ResponseContentTag.conditionalResponse(body, knownAt, headers);
+  }
+
+  /**
+   * Responds 404 unless the view allows the request, which does not reveal that its subject exists.
+   */
+  protected static void require(boolean allowed) {
+    if (!allowed) {
+      throw ProblemException.notFound();
+    }
   }
 
   protected Instant now() {

@@ -101,11 +101,23 @@ public record CommandOptionsParser(HttpHeaders headers) {
     return idempotencyKeyOnly().confirmingMatches(matchReason(json).orElse(""));
   }
 
-  public static Optional<String> matchReason(JsonRequest json) {
+  /** The same, with any reason for not following the procedure. */
+  public CommandOptions sharingWithOverride(JsonRequest json) {
+    return new CommandOptions(
+        EntryBasis.ACT,
+        Optional.empty(),
+        json.optionalNarrative("why"),
+        Optional.empty(),
+        idempotencyKey(),
+        strictness(),
+        matchReason(json));
+  }
+
+  private static Optional<String> matchReason(JsonRequest json) {
     return json.optionalNarrative("matchReason").filter(reason -> !reason.isBlank());
   }
 
-  /** The same for a request without a JSON body, which gives the reason in its query. */
+  /** Returns the options for sharing a file, whose request gives the match reason in its query. */
   public CommandOptions sharingFile(@Nullable String matchReason) {
     return idempotencyKeyOnly().confirmingMatches(Objects.requireNonNullElse(matchReason, ""));
   }

@@ -78,7 +78,7 @@ public final class JsonSerialisation {
     sent.put("kind", AppointmentRowMapper.kind(holding));
     AppointmentRowMapper.body(holding).ifPresent(body -> sent.put("body", body));
     AppointmentRowMapper.postOrSeat(holding)
-        .ifPresent(what -> sent.put(holding instanceof HoldsPost ? "post" : "seat", what));
+        .ifPresent(id -> sent.put(holding instanceof HoldsPost ? "post" : "seat", id));
     return sent;
   }
 
@@ -109,9 +109,10 @@ public final class JsonSerialisation {
     if (open instanceof Value.Nil) {
       return Map.of("none", true);
     }
-    return open instanceof Value.NotKnown
-        ? Map.of("notKnown", true)
-        : open instanceof Value.Erased ? Map.of("erased", true) : open.displayText();
+    if (open instanceof Value.NotKnown) {
+      return Map.of("notKnown", true);
+    }
+    return open instanceof Value.Erased ? Map.of("erased", true) : open.displayText();
   }
 
   /**

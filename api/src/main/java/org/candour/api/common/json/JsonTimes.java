@@ -64,10 +64,10 @@ public final class JsonTimes {
   }
 
   /** Explains why the text was rejected as a date or time. */
-  static String errorMessage(String text, String what) {
+  static String errorMessage(String text, String expected) {
     return anyDay(text).isPresent() || anyInstant(text).isPresent()
         ? "must be in the years " + YEARS + "."
-        : "is not a valid " + what + ".";
+        : "is not a valid " + expected + ".";
   }
 
   /** Formats a date or instant in ISO 8601. */

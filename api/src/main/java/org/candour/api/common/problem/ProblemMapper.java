@@ -14,6 +14,7 @@ import org.candour.api.common.json.MalformedJsonException;
 import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.common.store.files.FileStoreUnavailableException;
+import org.candour.domain.rule.Plural;
 import org.candour.http.RequestId;
 import org.candour.http.SanitisedException;
 
@@ -70,14 +71,14 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
           + count
           + " fields that need to be changed. There may be more. Nothing was recorded.";
     }
-    return (count == 1 ? "One field needs" : count + " fields need")
+    return Plural.choose(count, "One field needs", count + " fields need")
         + " to be changed. Nothing was recorded.";
   }
 
   /** Maps client errors raised by JAX-RS before a resource is reached. */
   private static Optional<Response> routing(WebApplicationException web) {
-    if (web instanceof NotAllowedException not) {
-      return Optional.of(notAllowed(not));
+    if (web instanceof NotAllowedException notAllowed) {
+      return Optional.of(notAllowed(notAllowed));
     }
     return web.getResponse().getStatusInfo().getFamily() == Response.Status.Family.CLIENT_ERROR
         ? Optional.of(respondWith(Problems.forStatus(web.getResponse().getStatus())))
@@ -93,9 +94,9 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
         .build();
   }
 
-  private static Response notAllowed(NotAllowedException not) {
+  private static Response notAllowed(NotAllowedException notAllowed) {
     String allowed =
-        String.valueOf(not.getResponse().getHeaderString(HttpHeaders.ALLOW))
+        String.valueOf(notAllowed.getResponse().getHeaderString(HttpHeaders.ALLOW))
             .replaceAll(", *", ", ");
     return Problems.toResponse(
             Problem.of(ProblemType.NOT_A_METHOD, "Allowed methods: " + allowed + "."))

@@ -2,6 +2,7 @@ package org.candour.api.common.problem;
 
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 
 /** Factories for problems raised in several places, so that their wording is identical. */
@@ -64,9 +65,8 @@ public final class Problems {
   }
 
   private static String count(int reasons) {
-    return reasons == 1
-        ? "There is one reason. Only the refusal was recorded."
-        : "There are " + reasons + " reasons. Only the refusal was recorded.";
+    return Plural.choose(reasons, "There is one reason.", "There are " + reasons + " reasons.")
+        + " Only the refusal was recorded.";
   }
 
   /** Builds the HTTP response for a problem. */

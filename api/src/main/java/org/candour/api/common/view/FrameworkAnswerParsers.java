@@ -24,7 +24,7 @@ public final class FrameworkAnswerParsers {
   }
 
   /** For the questions of all reviews and of the case itself. */
-  public static JsonAnswerParser asks(Framework framework) {
+  public static JsonAnswerParser questions(Framework framework) {
     return collect(framework.questions().stream());
   }
 

@@ -8,8 +8,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -56,10 +54,10 @@ public class BusinessResource extends AbstractResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+  public Response record(JsonRequest json) {
     TenantUser user = open().caller().user();
     BusinessCommand command = BusinessCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return RESPONSES.toResponse(
         publications

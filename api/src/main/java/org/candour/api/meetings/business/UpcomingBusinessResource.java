@@ -8,8 +8,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.LinkedHashMap;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -50,10 +47,10 @@ public class UpcomingBusinessResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(BusinessResource.MAX_BODY_BYTES)
-  public Response raise(JsonRequest json, @Context HttpHeaders headers) {
+  public Response raise(JsonRequest json) {
     TenantUser user = open().caller().user();
     BusinessCommand.AddItem command = BusinessCommandParser.addItem(json);
-    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         businessService.raise(user, body, command, options),

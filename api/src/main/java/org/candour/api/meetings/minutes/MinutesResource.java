@@ -8,13 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -64,14 +61,11 @@ public class MinutesResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
+      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
     TenantUser user = user();
     view(body, meeting, Optional.empty());
     MinutesCommand command = MinutesCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return RESPONSES.toResponse(minutesService.execute(user, body, meeting, command, options));
   }

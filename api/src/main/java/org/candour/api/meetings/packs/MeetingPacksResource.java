@@ -8,11 +8,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -55,12 +52,12 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @Path("dispatch")
   @Consumes(MediaType.APPLICATION_JSON)
   @Heavy
-  public Response send(JsonRequest json, @Context HttpHeaders headers) {
+  public Response send(JsonRequest json) {
     PackCommand.SendPack command =
         new PackCommand.SendPack(
-            FrameworkAnswerParsers.asks(requireDispatch().meeting().framework())
+            FrameworkAnswerParsers.questions(requireDispatch().meeting().framework())
                 .parseAll(json, "answers"));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         packs.send(user(), target(), command, options), Response.Status.OK, this::response);

@@ -155,17 +155,14 @@ public record PackResponse(
       return new PassageResponse(
           Optional.of(heading.text()), Optional.empty(), List.of(), List.of(), pages);
     }
-    return passage instanceof Passage.Table table
-        ? new PassageResponse(
-            Optional.empty(), Optional.empty(), table.heads(), table.rows(), pages)
-        : new PassageResponse(
-            Optional.empty(),
-            Optional.of(
-                passage instanceof Passage.Points points
-                    ? String.join("\n", points.texts())
-                    : ((Passage.Words) passage).text()),
-            List.of(),
-            List.of(),
-            pages);
+    if (passage instanceof Passage.Table table) {
+      return new PassageResponse(
+          Optional.empty(), Optional.empty(), table.heads(), table.rows(), pages);
+    }
+    String text =
+        passage instanceof Passage.Points points
+            ? String.join("\n", points.texts())
+            : ((Passage.Words) passage).text();
+    return new PassageResponse(Optional.empty(), Optional.of(text), List.of(), List.of(), pages);
   }
 }

@@ -7,12 +7,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -40,20 +37,20 @@ public class MailResource extends AbstractResource {
   @POST
   @Path("choice")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response choose(JsonRequest json, @Context HttpHeaders headers) {
-    return execute(new MailCommand.ChooseMail(json.flag("daily")), json, headers);
+  public Response choose(JsonRequest json) {
+    return execute(new MailCommand.ChooseMail(json.flag("daily")), json);
   }
 
   /** Retries an undelivered email. */
   @POST
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response resend(JsonRequest json, @Context HttpHeaders headers) {
-    return execute(new MailCommand.SendAgain(json.text("mail")), json, headers);
+  public Response resend(JsonRequest json) {
+    return execute(new MailCommand.SendAgain(json.text("mail")), json);
   }
 
-  private Response execute(MailCommand command, JsonRequest json, HttpHeaders headers) {
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+  private Response execute(MailCommand command, JsonRequest json) {
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         mailService.execute(user(), command, options), Response.Status.OK, MailResponse::of);

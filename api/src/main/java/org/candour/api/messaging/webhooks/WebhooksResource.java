@@ -8,12 +8,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -40,42 +37,41 @@ public class WebhooksResource extends AbstractResource {
   /** Registers a webhook. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response register(JsonRequest json, @Context HttpHeaders headers) {
+  public Response register(JsonRequest json) {
     WebhookCommand.TellProgram command =
         new WebhookCommand.TellProgram(
             json.longText("address", MAX_URL_LENGTH), json.texts("kinds"));
     json.validate();
-    return execute(command, headers, Response.Status.CREATED);
+    return execute(command, Response.Status.CREATED);
   }
 
   /** Rotates a webhook's secret. */
   @POST
   @Path("{callback}/secret")
-  public Response rotateSecret(
-      @PathParam("callback") String callback, @Context HttpHeaders headers) {
-    return execute(new WebhookCommand.RenewCallbackSecret(callback), headers, Response.Status.OK);
+  public Response rotateSecret(@PathParam("callback") String callback) {
+    return execute(new WebhookCommand.RenewCallbackSecret(callback), Response.Status.OK);
   }
 
   /** Removes a webhook. */
   @POST
   @Path("{callback}/end")
-  public Response remove(@PathParam("callback") String callback, @Context HttpHeaders headers) {
-    return execute(new WebhookCommand.TellProgramNoMore(callback), headers, Response.Status.OK);
+  public Response remove(@PathParam("callback") String callback) {
+    return execute(new WebhookCommand.TellProgramNoMore(callback), Response.Status.OK);
   }
 
   /** Retries a failed delivery. */
   @POST
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response redeliver(JsonRequest json, @Context HttpHeaders headers) {
+  public Response redeliver(JsonRequest json) {
     WebhookCommand.TellProgramAgain command =
         new WebhookCommand.TellProgramAgain(json.text("change"));
     json.validate();
-    return execute(command, headers, Response.Status.OK);
+    return execute(command, Response.Status.OK);
   }
 
-  private Response execute(WebhookCommand command, HttpHeaders headers, Response.Status status) {
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+  private Response execute(WebhookCommand command, Response.Status status) {
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     return OutcomeResponses.withoutETag(
         webhooks.execute(user(), command, options), status, WebhooksResponse::of);
   }

@@ -7,15 +7,12 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -62,11 +59,11 @@ public class OrganisationsResource extends AbstractResource {
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+  public Response record(JsonRequest json) {
     TenantUser user = user();
     caller();
     OrganisationCommand command = read(json);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         organisationService.execute(user, command, options), Response.Status.OK, this::toResponse);

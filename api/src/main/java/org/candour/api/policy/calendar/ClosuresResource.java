@@ -8,13 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -49,8 +46,8 @@ public class ClosuresResource extends AbstractResource {
   /** Closes a day or a period. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response close(JsonRequest json, @Context HttpHeaders headers) {
-    return execute(readCloseCommand(json), json, headers);
+  public Response close(JsonRequest json) {
+    return execute(readCloseCommand(json), json);
   }
 
   /** Previews the deadlines that closing these days would move. Nothing is stored. */
@@ -87,9 +84,8 @@ public class ClosuresResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
-  public Response withdraw(
-      @PathParam("place") long sequence, JsonRequest json, @Context HttpHeaders headers) {
-    return execute(new CalendarCommand.OpenDays(sequence, json.narrative("reason")), json, headers);
+  public Response withdraw(@PathParam("place") long sequence, JsonRequest json) {
+    return execute(new CalendarCommand.OpenDays(sequence, json.narrative("reason")), json);
   }
 
   /**
@@ -100,13 +96,11 @@ public class ClosuresResource extends AbstractResource {
   @Path("{place}/answer")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVES)
-  public Response answerPending(
-      @PathParam("place") long sequence, JsonRequest json, @Context HttpHeaders headers) {
+  public Response answerPending(@PathParam("place") long sequence, JsonRequest json) {
     return execute(
         new CalendarCommand.AnswerDays(
             sequence, json.flag("agrees"), json.optionalNarrative("reason")),
-        json,
-        headers);
+        json);
   }
 
   private static CalendarCommand.CloseDays readCloseCommand(JsonRequest json) {
@@ -115,8 +109,8 @@ public class ClosuresResource extends AbstractResource {
         from, json.optionalDay("until").orElse(from), json.text("name"));
   }
 
-  private Response execute(CalendarCommand command, JsonRequest json, HttpHeaders headers) {
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+  private Response execute(CalendarCommand command, JsonRequest json) {
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         closureService.execute(user(), command, options), Response.Status.OK, ClosuresResponse::of);

@@ -10,8 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
@@ -53,8 +50,8 @@ public class ErasureResource extends AbstractResource {
   @Path(CASE)
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
-  public Response eraseInCase(JsonRequest json, @Context HttpHeaders headers) {
-    return erase(new ErasureScope.Case(reference), json, headers);
+  public Response eraseInCase(JsonRequest json) {
+    return erase(new ErasureScope.Case(reference), json);
   }
 
   @GET
@@ -71,11 +68,8 @@ public class ErasureResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
   public Response eraseInMeeting(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return erase(new ErasureScope.Meeting(body, meeting), json, headers);
+      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
+    return erase(new ErasureScope.Meeting(body, meeting), json);
   }
 
   @GET
@@ -86,8 +80,8 @@ public class ErasureResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
-  public Response eraseInPartnership(JsonRequest json, @Context HttpHeaders headers) {
-    return erase(new ErasureScope.Partnership(), json, headers);
+  public Response eraseInPartnership(JsonRequest json) {
+    return erase(new ErasureScope.Partnership(), json);
   }
 
   private StoredDataResponse list(ErasureScope scope, String items) {
@@ -104,7 +98,7 @@ public class ErasureResource extends AbstractResource {
     return StoredDataResponse.of(data, erasureService.preview(user, scope, selected));
   }
 
-  private Response erase(ErasureScope scope, JsonRequest json, HttpHeaders headers) {
+  private Response erase(ErasureScope scope, JsonRequest json) {
     TenantUser user = user();
     Set<String> items = json.texts("items");
     if (items.isEmpty()) {
@@ -113,7 +107,7 @@ public class ErasureResource extends AbstractResource {
     ErasureCommand.EraseItems command =
         new ErasureCommand.EraseItems(items, json.narrative("reason"));
     json.oneOf("confirm", Map.of("cannot be undone", true), true);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         erasureService.erase(user, scope, command, options),

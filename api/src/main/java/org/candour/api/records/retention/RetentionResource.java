@@ -9,12 +9,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -64,8 +61,8 @@ public class RetentionResource extends AbstractResource {
   @Path(CASE + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response onCase(JsonRequest json, @Context HttpHeaders headers) {
-    return act(new RetainedRecordId.Case(reference), json, headers);
+  public Response onCase(JsonRequest json) {
+    return act(new RetainedRecordId.Case(reference), json);
   }
 
   /** Returns a meeting's retention status. */
@@ -82,11 +79,8 @@ public class RetentionResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response onMeeting(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return act(new RetainedRecordId.Meeting(body, meeting), json, headers);
+      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
+    return act(new RetainedRecordId.Meeting(body, meeting), json);
   }
 
   /**
@@ -104,11 +98,8 @@ public class RetentionResource extends AbstractResource {
   @Path("people/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response onPerson(
-      @QueryParam("person") @Nullable String person,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return act(person(person), json, headers);
+  public Response onPerson(@QueryParam("person") @Nullable String person, JsonRequest json) {
+    return act(person(person), json);
   }
 
   private static RetainedRecordId person(@Nullable String id) {
@@ -122,10 +113,10 @@ public class RetentionResource extends AbstractResource {
         .orElseThrow(ProblemException::notFound);
   }
 
-  private Response act(RetainedRecordId recordId, JsonRequest json, HttpHeaders headers) {
+  private Response act(RetainedRecordId recordId, JsonRequest json) {
     TenantUser user = user();
     RetentionCommand command = RetentionCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
         retentionService.execute(user, recordId, command, options),

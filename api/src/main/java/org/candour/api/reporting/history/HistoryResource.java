@@ -10,13 +10,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
@@ -69,13 +66,12 @@ public class HistoryResource extends AbstractResource {
   public Response remove(
       @PathParam("pastReview") String id,
       @QueryParam("pastItem") @Nullable String item,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
+      JsonRequest json) {
     TenantUser user = user();
     HistoryCommand.RemoveHistory command =
         new HistoryCommand.RemoveHistory(
             id, Optional.ofNullable(item), json.optionalNarrative("reason").orElse(""));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return removed(historyService.remove(user, command, options));
   }
@@ -84,12 +80,12 @@ public class HistoryResource extends AbstractResource {
   @Path("removal")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response removeAll(JsonRequest json, @Context HttpHeaders headers) {
+  public Response removeAll(JsonRequest json) {
     TenantUser user = user();
     HistoryCommand.RemoveAllHistory command =
         new HistoryCommand.RemoveAllHistory(
             json.number("reviews"), json.optionalNarrative("reason").orElse(""));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return removed(historyService.removeAll(user, command, options));
   }

@@ -9,12 +9,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -89,13 +86,10 @@ public class PeriodReportsResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
+      @PathParam("register") String type, @PathParam("period") String period, JsonRequest json) {
     TenantUser user = caller().user();
     PeriodReportCommand command = PeriodReportCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return RESPONSES.toResponse(
         periodReportService.execute(user, new ReportKey(type, period), command, options));
@@ -107,14 +101,13 @@ public class PeriodReportsResource extends AbstractResource {
   public Response send(
       @PathParam("register") String type,
       @PathParam("period") String period,
-      @Context HttpHeaders headers,
       @QueryParam("matchReason") @Nullable String matchReason) {
     return RESPONSES.toResponse(
         periodReportService.send(
             caller().user(),
             new ReportKey(type, period),
             attachments,
-            new CommandOptionsParser(headers).sharingFile(matchReason)));
+            commandOptions().sharingFile(matchReason)));
   }
 
   @GET

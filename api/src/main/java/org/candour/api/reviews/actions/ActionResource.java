@@ -8,13 +8,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
@@ -50,13 +47,13 @@ public class ActionResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVE)
-  public Response report(JsonRequest json, @Context HttpHeaders headers) {
+  public Response report(JsonRequest json) {
     TenantUser user = user();
     requireAction(user);
     ActionReportCommand.ReportAction command =
         new ActionReportCommand.ReportAction(
             action, json.oneOf("progress", PROGRESS, Progress.UNDER_WAY), json.narrative("text"));
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptions options = commandOptions().parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         actionService.report(user, reference, command, options),

@@ -7,15 +7,12 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.api.common.json.JsonRequest;
@@ -47,7 +44,7 @@ public class CommissionResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response execute(JsonRequest json, @Context HttpHeaders headers) {
+  public Response execute(JsonRequest json) {
     CommissionView view = view();
     Map<String, List<Field>> questions =
         view.reviews().stream()
@@ -57,7 +54,7 @@ public class CommissionResource extends AbstractResource {
     boolean handOver = !email.hasServer();
     CommissionCommand command =
         CommissionCommandParser.read(json, new JsonAnswerParser(questions), handOver);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
+    CommandOptions options = commandOptions().parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
         commissionService.execute(view.caseView().caller().user(), reference, command, options),

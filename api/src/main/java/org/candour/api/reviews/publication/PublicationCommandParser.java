@@ -78,7 +78,7 @@ public record PublicationCommandParser(
         json.sequenceNumber("draft"),
         json.flag("hosted"),
         json.optionalLongText("address", WebAddress.LONGEST).orElse(""),
-        FrameworkAnswerParsers.asks(framework).parseAll(json, "answers"));
+        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"));
   }
 
   private PublicationCommand withdraw() {

@@ -7,12 +7,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -46,10 +43,10 @@ public class PublicationResource extends AbstractResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+  public Response write(JsonRequest json) {
     Caller caller = caller();
     PublicationCommand command = PublicationCommandParser.read(json, caller.framework());
-    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
+    CommandOptions options = commandOptions().parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
         publications.execute(caller.user(), reference, command, options),

@@ -51,7 +51,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
 
   private static ClosureView view(
       RequestContext request, Closures closures, WorkingCalendar calendar) {
-    boolean manages = request.caller().inBusinessUnit();
+    boolean manages = request.caller().canManageCalendar();
     return new ClosureView(
         LondonTime.dayOf(request.now()),
         manages ? closures : new Closures(closures.all().stream().filter(Closure::counts).toList()),
@@ -74,10 +74,9 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    */
   public Outcome<ClosureImpact> forecastImpact(TenantUser user, CalendarCommand.CloseDays command) {
     try {
-      return queries
-          .find(user, ReadKind.CASE, request -> Optional.of(impact(request, command)))
-          .<Outcome<ClosureImpact>>map(Outcome.Done::new)
-          .orElseGet(() -> new Outcome.NotFound<>("partnership"));
+      return Outcome.of(
+          queries.find(user, ReadKind.CASE, request -> Optional.of(impact(request, command))),
+          "partnership");
     } catch (RollbackException refused) {
       return refused.outcome();
     }
@@ -139,7 +138,8 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
                 .at(sequence)
                 .filter(
                     closure ->
-                        request.caller().inBusinessUnit() && closure.state() != Closure.State.OPEN)
+                        request.caller().canManageCalendar()
+                            && closure.state() != Closure.State.OPEN)
                 .map(closure -> impact(request, closure)));
   }
 
@@ -158,26 +158,22 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   /** Closes days, reopens them or records the second person's approval or refusal. */
   public Outcome<ClosureView> execute(
       TenantUser user, CalendarCommand command, CommandOptions options) {
-    return runner.write(
-        user,
-        command,
-        options,
-        Optional.empty(),
-        context -> {
-          PartnershipJournal journal = partnershipJournal(context.request());
-          PartnershipData.StoredJournal before = journal.journal();
-          PartnershipData.StoredJournal after =
-              journal.append(
-                  before,
-                  context.proposal(List.of(toEvent(context.request(), command, before))),
-                  false,
-                  context.caller().framework());
-          WorkingCalendar calendar =
-              new CalendarVersionBuilder(context.request()).applyChanges(before, after);
-          return new CommandRunner.Written<>(
-              view(context.request(), Engine.closures(after.entries()), calendar), "days");
-        },
-        where -> view(user));
+    return runner.onPartnership(
+        user, "days", command, options, context -> record(context, command), () -> view(user));
+  }
+
+  private static ClosureView record(CommandContext context, CalendarCommand command) {
+    PartnershipJournal journal = partnershipJournal(context.request());
+    PartnershipData.StoredJournal before = journal.journal();
+    PartnershipData.StoredJournal after =
+        journal.append(
+            before,
+            context.proposal(List.of(toEvent(context.request(), command, before))),
+            false,
+            context.caller().framework());
+    WorkingCalendar calendar =
+        new CalendarVersionBuilder(context.request()).applyChanges(before, after);
+    return view(context.request(), Engine.closures(after.entries()), calendar);
   }
 
   private static JournalEvent toEvent(
@@ -189,7 +185,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
       boolean clears =
           Engine.closures(journal.entries())
               .at(openDays.place())
-              .filter(closure -> request.caller().inBusinessUnit() && closure.counts())
+              .filter(closure -> request.caller().canManageCalendar() && closure.counts())
               .map(
                   closure ->
                       DeadlineForecast.of(

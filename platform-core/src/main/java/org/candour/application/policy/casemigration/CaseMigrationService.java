@@ -66,15 +66,13 @@ public record CaseMigrationService(
     MigrationRow move =
         new MigrationRow(
             Ids.next(request.now()), command.version(), request.person(), request.now());
-    request
-        .tx()
-        .repository(CaseMigrationRepository.class)
+    migrations(request)
         .begin(request.partnership(), move, chosen.keySet().stream().sorted().toList());
     return new CommandRunner.Written<>(view(request, move), move.id());
   }
 
   private static void validate(RequestContext request, int version) {
-    if (!request.caller().inBusinessUnit()) {
+    if (!request.caller().canEditPolicy()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can move a case to another policy version.")
               .withRemedy("Ask the business unit."));
@@ -87,11 +85,7 @@ public record CaseMigrationService(
           Reason.integrity("version", "Version " + version + " is not in force today.")
               .withRemedy("Move the cases on or after the date it takes effect."));
     }
-    if (request
-        .tx()
-        .repository(CaseMigrationRepository.class)
-        .oldestPending(request.partnership())
-        .isPresent()) {
+    if (migrations(request).oldestPending(request.partnership()).isPresent()) {
       throw RollbackException.refused(
           Reason.integrity("version", "Other cases are being moved.")
               .withRemedy("Wait for that move to finish, or stop it."));
@@ -101,30 +95,7 @@ public record CaseMigrationService(
   /** Returns the requested cases, by id, from those that the dry run found eligible. */
   private static Map<String, String> chosen(
       RequestContext request, CaseMigrationCommand.MoveCases command) {
-    TrialFindings found =
-        request
-            .tx()
-            .repository(DryRunRepository.class)
-            .find(request.partnership(), DryRunService.version(command.version()))
-            .filter(trial -> trial.state() == TrialRow.State.DONE)
-            .filter(trial -> matchesPublishedText(request, command.version(), trial))
-            .map(
-                trial ->
-                    TrialFindings.read(trial.found())
-                        .without(
-                            request
-                                .tx()
-                                .repository(CaseMigrationRepository.class)
-                                .moved(request.partnership(), command.version())))
-            .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity(
-                                "version",
-                                "The effect of version "
-                                    + command.version()
-                                    + " on live cases has not been checked.")
-                            .withRemedy("Test it on the live cases first.")));
+    TrialFindings found = findings(request, command.version());
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     Map<String, String> eligible =
         found.movable().entrySet().stream()
@@ -162,29 +133,21 @@ public record CaseMigrationService(
    * scrutineer.
    */
   public Optional<CaseMigrationView> view(TenantUser user, int version) {
-    return queries
-        .read(
-            user,
-            request ->
-                Optional.of(request)
-                    .filter(
-                        requestContext ->
-                            requestContext.caller().inBusinessUnit()
-                                || requestContext.caller().scrutineer())
-                    .flatMap(
-                        requestContext ->
-                            requestContext
-                                .tx()
-                                .repository(CaseMigrationRepository.class)
-                                .newest(requestContext.partnership(), version))
-                    .map(move -> view(request, move)))
-        .flatMap(view -> view);
+    return queries.read(user, request -> newest(request, version)).flatMap(view -> view);
+  }
+
+  private static Optional<CaseMigrationView> newest(RequestContext request, int version) {
+    if (!request.caller().canReadDrafts()) {
+      return Optional.empty();
+    }
+    return migrations(request)
+        .newest(request.partnership(), version)
+        .map(move -> view(request, move));
   }
 
   private static CaseMigrationView view(RequestContext request, MigrationRow move) {
     PartnershipId partnership = request.partnership();
-    Map<State, Long> counts =
-        request.tx().repository(CaseMigrationRepository.class).count(partnership, move.id());
+    Map<State, Long> counts = migrations(request).count(partnership, move.id());
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     return new CaseMigrationView(
         move.framework(),
@@ -194,11 +157,7 @@ public record CaseMigrationService(
         counts.getOrDefault(State.MOVED, 0L),
         counts.getOrDefault(State.STOPPED, 0L),
         counts.getOrDefault(State.REFUSED, 0L),
-        request
-            .tx()
-            .repository(CaseMigrationRepository.class)
-            .cases(partnership, move.id(), State.REFUSED, MAX_LISTED)
-            .stream()
+        migrations(request).cases(partnership, move.id(), State.REFUSED, MAX_LISTED).stream()
             .filter(row -> opens.test(row.caseId()))
             .map(row -> new CaseMigrationView.Stays(row.reference(), row.why()))
             .toList());
@@ -210,23 +169,13 @@ public record CaseMigrationService(
    */
   public boolean stop(TenantUser user, int version) {
     return queries
-        .read(
-            user,
-            request ->
-                request.caller().inBusinessUnit()
-                    && request
-                        .tx()
-                        .repository(CaseMigrationRepository.class)
-                        .newest(user.partnership(), version)
-                        .map(
-                            move ->
-                                request
-                                        .tx()
-                                        .repository(CaseMigrationRepository.class)
-                                        .stop(user.partnership(), move.id())
-                                    > 0)
-                        .orElse(false))
+        .read(user, request -> request.caller().canEditPolicy() && stopNewest(request, version))
         .orElse(false);
+  }
+
+  private static boolean stopNewest(RequestContext request, int version) {
+    Optional<MigrationRow> move = migrations(request).newest(request.partnership(), version);
+    return move.isPresent() && migrations(request).stop(request.partnership(), move.get().id()) > 0;
   }
 
   /**
@@ -313,5 +262,29 @@ public record CaseMigrationService(
       };
     }
     return "";
+  }
+
+  /** Returns what the version's finished dry run found, without the cases that have moved since. */
+  private static TrialFindings findings(RequestContext request, int version) {
+    Optional<TrialRow> finished =
+        request
+            .tx()
+            .repository(DryRunRepository.class)
+            .find(request.partnership(), DryRunService.version(version))
+            .filter(trial -> trial.state() == TrialRow.State.DONE)
+            .filter(trial -> matchesPublishedText(request, version, trial));
+    if (finished.isEmpty()) {
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "version",
+                  "The effect of version " + version + " on live cases has not been checked.")
+              .withRemedy("Test it on the live cases first."));
+    }
+    return TrialFindings.read(finished.get().found())
+        .without(migrations(request).moved(request.partnership(), version));
+  }
+
+  private static CaseMigrationRepository migrations(RequestContext request) {
+    return request.tx().repository(CaseMigrationRepository.class);
   }
 }

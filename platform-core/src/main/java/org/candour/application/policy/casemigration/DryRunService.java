@@ -108,7 +108,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
   }
 
   private static boolean mayRun(RequestContext request, String tried) {
-    return request.caller().inBusinessUnit() || isApprover(request, tried);
+    return request.caller().canEditPolicy() || isApprover(request, tried);
   }
 
   /**
@@ -128,21 +128,17 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
   }
 
   private static Optional<DryRunView> view(RequestContext request, String tried) {
-    boolean asked = isApprover(request, tried);
-    return Optional.of(request)
-        .filter(
-            requestContext ->
-                asked
-                    || requestContext.caller().inBusinessUnit()
-                    || requestContext.caller().scrutineer())
-        .flatMap(
-            requestContext ->
-                requestContext
-                    .tx()
-                    .repository(DryRunRepository.class)
-                    .find(requestContext.partnership(), tried))
+    boolean approver = isApprover(request, tried);
+    if (!approver && !request.caller().canReadDrafts()) {
+      return Optional.empty();
+    }
+    return request
+        .tx()
+        .repository(DryRunRepository.class)
+        .find(request.partnership(), tried)
         .map(
-            row -> new DryRunViewBuilder(request, AccessibleCaseFilter.of(request), asked).of(row));
+            row ->
+                new DryRunViewBuilder(request, AccessibleCaseFilter.of(request), approver).of(row));
   }
 
   /**

@@ -17,10 +17,10 @@ import org.candour.domain.tenancy.PersonNames;
 /**
  * Builds a user's view of a dry run, limited to the cases they can access.
  *
- * @param asked whether the user is an approver, who sees all findings, with the dates of
+ * @param approver whether the user is an approver, who sees all findings, with the dates of
  *     inaccessible cases but not their references
  */
-record DryRunViewBuilder(RequestContext request, Predicate<String> opens, boolean asked) {
+record DryRunViewBuilder(RequestContext request, Predicate<String> canOpen, boolean approver) {
   private static final Comparator<Optional<LocalDate>> BY_DAY =
       Comparator.comparing(day -> day.orElse(LocalDate.MAX));
 
@@ -78,17 +78,17 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> opens, boolea
             found.staying().stream().map(TrialFindings.Staying::hits))
         .flatMap(List::stream)
         .map(TrialFindings.Hit::id)
-        .filter(id -> !opens.test(id))
+        .filter(id -> !canOpen.test(id))
         .forEach(others::add);
     return others.size();
   }
 
   private Stream<TrialFindings.Hit> accessible(List<TrialFindings.Hit> hits) {
-    return hits.stream().filter(hit -> opens.test(hit.id()));
+    return hits.stream().filter(hit -> canOpen.test(hit.id()));
   }
 
   private Stream<TrialFindings.Hit> inaccessible(List<TrialFindings.Hit> hits) {
-    return hits.stream().filter(hit -> asked && !opens.test(hit.id()));
+    return hits.stream().filter(hit -> approver && !canOpen.test(hit.id()));
   }
 
   /** Groups the inaccessible cases by dates, earliest first. */
@@ -109,15 +109,15 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> opens, boolea
   }
 
   private DryRunView.ChangeView change(TrialFindings.Change change) {
-    TrialFindings.What what = change.what();
+    TrialFindings.Difference difference = change.what();
     return new DryRunView.ChangeView(
-        what.kind(),
-        what.review(),
-        what.step(),
-        what.rule(),
-        what.owes(),
-        what.by(),
-        what.overdue(),
+        difference.kind(),
+        difference.review(),
+        difference.step(),
+        difference.rule(),
+        difference.owes(),
+        difference.by(),
+        difference.overdue(),
         accessible(change.hits())
             .map(hit -> new DryRunView.TriedCase(hit.reference(), hit.from(), hit.to()))
             .sorted(Comparator.comparing(DryRunView.TriedCase::reference))

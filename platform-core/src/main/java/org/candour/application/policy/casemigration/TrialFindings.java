@@ -25,7 +25,8 @@ import org.candour.engine.dryrun.CaseTrialResult;
 import org.candour.proof.ByteString;
 
 /**
- * The findings of a dry run so far. They name steps and rules, but contain no case facts.
+ * The findings of a dry run so far. They name steps and rules, but contain no case facts. They are
+ * stored as JSON, so the components keep their names.
  *
  * @param there the number of cases that already use the version or are concluded
  * @param same the cases for which nothing changes
@@ -40,10 +41,10 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
   record Hit(String id, String reference, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
   /** A difference and the cases it affects. The owner is included only if that is what changes. */
-  record Change(What what, List<Hit> hits) {}
+  record Change(Difference what, List<Hit> hits) {}
 
   /** A difference, independent of any case. */
-  record What(
+  record Difference(
       CaseDifference.Kind kind,
       String review,
       String step,
@@ -51,9 +52,9 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
       String owes,
       String by,
       boolean overdue) {
-    static What of(CaseDifference caseDifference) {
+    static Difference of(CaseDifference caseDifference) {
       boolean others = caseDifference.kind() == CaseDifference.Kind.OWED_BY_OTHERS;
-      return new What(
+      return new Difference(
           caseDifference.kind(),
           caseDifference.review(),
           caseDifference.step(),
@@ -78,7 +79,7 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
   TrialFindings plus(List<OfCase> cases) {
     int already = there;
     List<Hit> unchanged = new ArrayList<>(same);
-    Map<What, Map<String, Hit>> changed = new LinkedHashMap<>();
+    Map<Difference, Map<String, Hit>> changed = new LinkedHashMap<>();
     changes.forEach(change -> change.hits().forEach(hit -> add(changed, change.what(), hit)));
     Map<List<String>, List<Hit>> stay = new LinkedHashMap<>();
     staying.forEach(
@@ -91,7 +92,8 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
       } else if (!forecast.against().isEmpty()) {
         forecast
             .against()
-            .forEach(r -> stay.computeIfAbsent(words(r), w -> new ArrayList<>()).add(plain));
+            .forEach(
+                r -> stay.computeIfAbsent(messageAndRemedy(r), w -> new ArrayList<>()).add(plain));
       } else if (forecast.differences().isEmpty()) {
         unchanged.add(plain);
       } else {
@@ -101,7 +103,7 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
                 caseDifference ->
                     add(
                         changed,
-                        What.of(caseDifference),
+                        Difference.of(caseDifference),
                         new Hit(
                             ofCase.id(),
                             ofCase.reference(),
@@ -126,13 +128,13 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
     return new ArrayList<>(hits);
   }
 
-  private static List<String> words(Reason reason) {
+  private static List<String> messageAndRemedy(Reason reason) {
     return List.of(reason.message(), reason.remedy().orElse(""));
   }
 
   /** Counts a case once, even if the same difference applies to several agencies. */
-  private static void add(Map<What, Map<String, Hit>> all, What what, Hit hit) {
-    all.computeIfAbsent(what, w -> new LinkedHashMap<>()).putIfAbsent(hit.id(), hit);
+  private static void add(Map<Difference, Map<String, Hit>> all, Difference difference, Hit hit) {
+    all.computeIfAbsent(difference, key -> new LinkedHashMap<>()).putIfAbsent(hit.id(), hit);
   }
 
   /** Returns a copy that counts the given cases as migrated. */

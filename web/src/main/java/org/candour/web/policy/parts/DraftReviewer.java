@@ -3,29 +3,29 @@ package org.candour.web.policy.parts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.policy.PolicyText;
-import org.candour.application.policy.VersionService;
-import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReview;
-import org.candour.proof.ByteString;
+import org.candour.config.review.DraftReviewService;
 import org.candour.web.common.form.FormData;
 import org.candour.web.policy.ChangeSummary;
 
-/** Finds the questions about the open draft, and turns a form's answers into new text. */
+/** The form of a draft's review: shows its questions and reads the answers. */
 @ApplicationScoped
 public class DraftReviewer {
-  @Inject DryRunService dryRunService;
-  @Inject VersionService versionService;
-  @Inject DraftExamplePlayer player;
+  /** How long a page waits for the examples. Answering, which needs them, waits longer. */
+  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(45);
+
+  @Inject DraftReviewService reviews;
 
   /**
    * View model of what the author is shown before sending.
@@ -59,12 +59,8 @@ public class DraftReviewer {
     if (comparison.isEmpty()) {
       return View.none();
     }
-    Optional<DraftReview> review = review(draft, DraftExamplePlayer.PAGE_TIMEOUT);
-    Optional<LiveCaseEffects> effects =
-        dryRunService.preview(
-            draft.caller().user(),
-            DryRunService.draft(draft.draft().draft().id()),
-            ByteString.utf8(draft.draft().policy().text()));
+    Optional<DraftReview> review = review(draft, comparison.get(), PAGE_TIMEOUT);
+    Optional<LiveCaseEffects> effects = reviews.effects(draft.caller().user(), draft.draft());
     DraftQuestions questions =
         review.map(DraftReview::questions).orElseGet(() -> DraftQuestions.about(comparison.get()));
     return new View(
@@ -82,7 +78,9 @@ public class DraftReviewer {
    */
   public Answered answer(OpenDraft draft, FormData sent, boolean all) {
     PolicyText policy = draft.draft().policy();
-    Optional<DraftReview> review = review(draft, DraftExamplePlayer.FIX_TIMEOUT);
+    Optional<DraftReview> review =
+        DraftComparison.of(draft.base(), draft.read())
+            .flatMap(comparison -> review(draft, comparison, ANSWER_TIMEOUT));
     if (review.isEmpty()) {
       return new Answered(policy, Map.of());
     }
@@ -90,30 +88,26 @@ public class DraftReviewer {
     Map<String, String> errors = new HashMap<>(review.get().questions().validate(answers));
     if (all) {
       for (DraftQuestion open : review.get().questions().unanswered(answers)) {
-        boolean declined =
-            answers.containsKey(open.id()) && !answers.get(open.id()).choice().isEmpty();
-        errors.put(
-            open.id(),
-            open.choices().isEmpty()
-                ? "Enter the reason for changing this national rule"
-                : declined
-                    ? "Change the policy or undo your change, then send the draft"
-                    : "Select whether this result is intended");
+        errors.put(open.id(), unansweredMessage(open, answers));
       }
     }
     return new Answered(errors.isEmpty() ? review.get().apply(answers) : policy, errors);
   }
 
-  private Optional<DraftReview> review(OpenDraft draft, Duration timeout) {
-    PolicyText policy = draft.draft().policy();
-    LocalDate since = versionService.firstEffectiveDate(draft.caller().user());
-    return DraftComparison.of(draft.base(), draft.read())
-        .flatMap(
-            comparison ->
-                player.review(
-                    draft.base().text().orElseThrow().yaml(),
-                    policy,
-                    () -> DraftReview.of(comparison, policy.examples(), since),
-                    timeout));
+  private static String unansweredMessage(
+      DraftQuestion question, Map<String, DraftQuestion.Answer> answers) {
+    if (question.choices().isEmpty()) {
+      return "Enter the reason for changing this national rule";
+    }
+    DraftQuestion.Answer answer = answers.get(question.id());
+    boolean declined = answer != null && !answer.choice().isEmpty();
+    return declined
+        ? "Change the policy or undo your change, then send the draft"
+        : "Select whether this result is intended";
+  }
+
+  private Optional<DraftReview> review(
+      OpenDraft draft, DraftComparison comparison, Duration timeout) {
+    return reviews.reviewWithin(timeout, draft.caller().user(), comparison, draft.draft().policy());
   }
 }

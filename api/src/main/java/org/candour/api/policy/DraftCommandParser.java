@@ -2,44 +2,71 @@ package org.candour.api.policy;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
-import org.candour.application.policy.VersionView;
-import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReview;
+import org.candour.config.review.DraftReviewService;
 import org.candour.config.review.OrganisationMerge;
-import org.candour.proof.ByteString;
 
-/** Reviews one draft for a client, and turns its answers and mergers into revisions. */
-record DraftReviewer(Casework casework, TenantUser user, DraftView draft) {
+/** Parses the commands on one draft. Answers and mergers become revisions of its text. */
+record DraftCommandParser(
+    DraftService drafts, DraftReviewService reviews, TenantUser user, DraftView draft) {
 
-  DraftReviewResponse response() {
-    return review(draft.policy())
-        .map(
-            review ->
-                DraftReviewResponse.of(
-                    review.comparison(),
-                    casework
-                        .trials()
-                        .preview(
-                            user,
-                            DryRunService.draft(draft.draft().id()),
-                            ByteString.utf8(draft.policy().text())),
-                    Optional.of(review)))
-        .orElse(DraftReviewResponse.none());
+  /** Parses the command selected by {@code do}. */
+  PolicyDraftCommand parse(JsonRequest json) {
+    Map<String, Function<JsonRequest, PolicyDraftCommand>> parsers =
+        Map.of(
+            "undo",
+            this::undo,
+            "set-aside",
+            rest -> new PolicyDraftCommand.SetDraftAside(id()),
+            "throw-away",
+            this::throwAway,
+            "take-up",
+            rest -> new PolicyDraftCommand.TakeUpDraft(id()),
+            "update",
+            this::update,
+            "answer",
+            this::answer,
+            "merge-organisations",
+            this::merge);
+    return json.oneOf("do", parsers, this::unknown).apply(json);
   }
 
-  PolicyDraftCommand answer(JsonRequest json) {
+  /** Stands in for a command that validation will refuse. */
+  private PolicyDraftCommand unknown(JsonRequest json) {
+    json.ignoreUnknownFields();
+    return new PolicyDraftCommand.SetDraftAside(id());
+  }
+
+  private PolicyDraftCommand undo(JsonRequest json) {
+    int revision = json.number("revision");
+    return json.optionalSequenceNumber("upTo")
+        .map(upTo -> (int) Math.min(upTo, Integer.MAX_VALUE))
+        .<PolicyDraftCommand>map(upTo -> new PolicyDraftCommand.UndoUpTo(id(), revision, upTo))
+        .orElseGet(() -> new PolicyDraftCommand.UndoRevision(id(), revision));
+  }
+
+  private PolicyDraftCommand throwAway(JsonRequest json) {
+    int revision = json.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0);
+    return new PolicyDraftCommand.ThrowAwayDrafts(Map.of(id(), revision));
+  }
+
+  private PolicyDraftCommand update(JsonRequest json) {
+    return new PolicyDraftCommand.UpdateDraft(
+        id(), json.optionalOneOf("keeps", Map.of("ours", true, "theirs", false)));
+  }
+
+  private PolicyDraftCommand answer(JsonRequest json) {
     int revision = json.number("revision");
     Map<String, DraftQuestion.Answer> answers = new LinkedHashMap<>();
     json.objects(
@@ -53,7 +80,8 @@ record DraftReviewer(Casework casework, TenantUser user, DraftView draft) {
         .forEach(answer -> answers.put(answer.getKey(), answer.getValue()));
     json.validate();
     DraftReview review =
-        review(text(revision))
+        reviews
+            .review(user, draft.base(), text(revision))
             .orElseThrow(
                 () ->
                     InvalidRequestException.of(
@@ -68,7 +96,7 @@ record DraftReviewer(Casework casework, TenantUser user, DraftView draft) {
     return revise(revision, review.apply(answers));
   }
 
-  PolicyDraftCommand merge(JsonRequest json) {
+  private PolicyDraftCommand merge(JsonRequest json) {
     int revision = json.number("revision");
     OrganisationMerge merge = new OrganisationMerge(json.text("organisation"), json.text("into"));
     json.validate();
@@ -87,27 +115,17 @@ record DraftReviewer(Casework casework, TenantUser user, DraftView draft) {
   }
 
   private PolicyDraftCommand revise(int revision, PolicyText policy) {
-    return new PolicyDraftCommand.ReviseDraft(
-        draft.draft().id(), revision, policy.text(), policy.examples());
+    return new PolicyDraftCommand.ReviseDraft(id(), revision, policy.text(), policy.examples());
   }
 
   private PolicyText text(int revision) {
-    return casework
-        .drafts()
-        .text(user, draft.draft().id(), revision)
+    return drafts
+        .text(user, id(), revision)
         .orElseThrow(
             () -> InvalidRequestException.of("revision", "The draft has no such revision."));
   }
 
-  private Optional<DraftReview> review(PolicyText policy) {
-    return casework
-        .versions()
-        .find(user, draft.base())
-        .flatMap(VersionView::policy)
-        .flatMap(base -> DraftComparison.of(base.text(), policy.text()))
-        .map(
-            comparison ->
-                DraftReview.of(
-                    comparison, policy.examples(), casework.versions().firstEffectiveDate(user)));
+  private String id() {
+    return draft.draft().id();
   }
 }
