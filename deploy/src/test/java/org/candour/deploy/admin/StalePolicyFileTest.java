@@ -62,23 +62,23 @@ class StalePolicyFileTest {
     DraftView view = office.changed(BEN, taken, SCHOOLS, "All schools");
 
     PolicyImportResult both = sent(office, view, file.replace("name: Hospitals", "name: Trusts"));
-    assertFalse(both.asks());
+    assertFalse(both.needsConfirmation());
     assertTrue(both.older());
     assertEquals(
         view.policy().text().replace("name: Hospitals", "name: Trusts"), both.policy().text());
 
     PolicyImportResult same = sent(office, view, file.replace(SCHOOLS, "Schools"));
-    assertTrue(same.asks(), "both changed one part");
+    assertTrue(same.needsConfirmation(), "both changed one part");
     assertEquals(1, same.clashes().size());
 
     PolicyImportResult back = sent(office, view, file);
-    assertTrue(back.asks(), "nothing in it is new");
+    assertTrue(back.needsConfirmation(), "nothing in it is new");
     assertEquals(file, back.policy().text());
     assertEquals(1, back.undoes().size(), back::toString);
 
     PolicyImportResult newest =
         sent(office, view, view.policy().text().replace("Hospitals", "Trusts"));
-    assertFalse(newest.asks() || newest.older());
+    assertFalse(newest.needsConfirmation() || newest.older());
   }
 
   /** The form shows the newest text, and a user pastes their outdated copy over it. */
@@ -91,10 +91,10 @@ class StalePolicyFileTest {
 
     PolicyImportResult both =
         pasted(office, ANN, view, old.replace("Hospitals", "Trusts")).orElseThrow();
-    assertTrue(both.older() && !both.asks());
+    assertTrue(both.older() && !both.needsConfirmation());
     assertEquals(view.policy().text().replace("Hospitals", "Trusts"), both.policy().text());
     PolicyImportResult back = pasted(office, ANN, view, old).orElseThrow();
-    assertTrue(back.asks());
+    assertTrue(back.needsConfirmation());
     assertEquals(1, back.undoes().size(), back::toString);
 
     String further = view.policy().text().replace("Hospitals", "Trusts");

@@ -265,20 +265,20 @@ record DraftCommandHandler(DraftQueries queries) {
       return queries.view(draft);
     }
     PolicyText old = queries.published(draft.basedOn()).orElseThrow();
-    PolicyText theirs = queries.published(version).orElseThrow();
+    PolicyText target = queries.published(version).orElseThrow();
     PolicyText newest = queries.newest(draft);
-    PolicyText ours =
+    PolicyText edited =
         queries.renumberNewRules(
             old,
-            theirs,
+            target,
             new PolicyText(
                 queries.texts().withoutSubmissionFields(newest.text(), old.text()),
                 newest.examples()));
     PolicyText text;
     if (keeps.isEmpty()) {
-      text = merge(draft, old, theirs, ours);
+      text = merge(draft, old, target, edited);
     } else {
-      text = keeps.get() ? forceMerge(old, theirs, ours) : forceMerge(old, ours, theirs);
+      text = keeps.get() ? forceMerge(old, target, edited) : forceMerge(old, edited, target);
     }
     DraftRow next = draft.rebasedOn(version);
     queries.store().update(queries.partnership(), next);

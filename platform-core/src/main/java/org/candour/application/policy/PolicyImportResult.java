@@ -15,14 +15,14 @@ import org.candour.domain.rule.Reason;
  *
  * @param policy the resulting text
  * @param older whether others have changed anything since
- * @param asks whether it would revert any of those changes, and so needs confirmation
+ * @param needsConfirmation whether it would revert any of those changes, and so needs confirmation
  * @param undoes the sentences that would be reverted, in their current and resulting forms
  * @param clashes the sections changed by both sides, resolved in favour of the file
  */
 public record PolicyImportResult(
     PolicyText policy,
     boolean older,
-    boolean asks,
+    boolean needsConfirmation,
     List<ChangedSentence> undoes,
     List<MergeConflict> clashes) {
   /** The maximum number of reverted sentences reported. */

@@ -179,7 +179,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     requireValid(proposeText.text());
     PolicyFileImporter files = new PolicyFileImporter(queries);
     PolicyImportResult older = files.merge(proposeText);
-    if (older.asks() && !proposeText.undoes()) {
+    if (older.needsConfirmation() && !proposeText.undoes()) {
       // report a date clash first, or the other version's changes would be reported as reverted
       List<Reason> taken =
           EffectiveDateCheck.of(queries.request().data().history(), proposeText.from());

@@ -228,7 +228,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         command instanceof PolicyVersionCommand.ProposeText proposeText
                 && !proposeText.from().isBefore(earliestStart(user))
             ? mergeImport(user, proposeText)
-                .filter(text -> proposeText.undoes() || !text.asks())
+                .filter(text -> proposeText.undoes() || !text.needsConfirmation())
                 .map(PolicyImportResult::policy)
             : Optional.empty();
     checked.ifPresent(policy -> refusals.addAll(validate(user, policy)));

@@ -9,7 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.CalendarCommand;
@@ -17,18 +16,16 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.calendar.ClosureView;
-import org.candour.domain.rule.Reason;
 import org.candour.engine.calendar.Closure;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Withdraws a closure, or records the second person's approval or refusal. */
@@ -36,8 +33,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class ClosureController extends AbstractController {
-  static final String REASON = "reason";
-  static final String ANSWER = "answer";
+  private static final Control<String> REASON = Control.narrative("reason", "The reason");
+  private static final Control<Boolean> APPROVES =
+      Control.choice("answer", List.of("yes", "no"), "Select yes if you approve this change")
+          .map("yes"::equals);
 
   @Inject ClosureService closureService;
 
@@ -47,81 +46,61 @@ public class ClosureController extends AbstractController {
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public Response form() {
-    Caller caller = caller();
-    return show(200, caller, FormData.empty(), List.of());
+    return flow(caller()).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
-  public Response send(FormData formData) {
+  public Response send(FormData data) {
     Caller caller = caller();
-    Closure closure = closure(view(caller));
-    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
-    boolean answers = closure.asked().isPresent();
-    if (answers && !formData.is(ANSWER, "yes") && !formData.is(ANSWER, "no")) {
-      errors.add(FieldError.input(ANSWER, "Select yes if you approve this change"));
+    Closure closure = closure(view());
+    boolean awaitingApproval = closure.asked().isPresent();
+    return flow(caller)
+        .controls(REASON, APPROVES.onlyIf(sent -> awaitingApproval))
+        .submit(
+            data,
+            options -> closureService.execute(user(), command(closure, data), options),
+            CalendarUrls.all(caller),
+            awaitingApproval ? FlashMessage.RECORDED : FlashMessage.TAKEN_BACK);
+  }
+
+  private static CalendarCommand command(Closure closure, FormData data) {
+    Optional<String> reason = REASON.find(data);
+    if (closure.asked().isPresent()) {
+      return new CalendarCommand.AnswerDays(
+          closure.asked().get().sequence(), APPROVES.get(data), reason);
     }
-    if (!errors.isEmpty()) {
-      return show(422, caller, formData, errors);
-    }
-    return OutcomePage.of(
-        closureService.execute(
-            caller.user(), command(closure, formData), CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(
-                CalendarUrls.all(caller),
-                answers ? FlashMessage.RECORDED : FlashMessage.TAKEN_BACK),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                formData,
-                reasons.stream().map(ClosureController::toFieldError).toList()));
+    return new CalendarCommand.OpenDays(closure.sequence(), reason.orElse(""));
   }
 
-  private static CalendarCommand command(Closure closure, FormData formData) {
-    String reason = formData.text(REASON);
-    return closure
-        .asked()
-        .<CalendarCommand>map(
-            entry ->
-                new CalendarCommand.AnswerDays(
-                    entry.sequence(),
-                    formData.is(ANSWER, "yes"),
-                    Optional.of(reason).filter(r -> !r.isEmpty())))
-        .orElseGet(() -> new CalendarCommand.OpenDays(closure.sequence(), reason));
+  private FormFlow flow(Caller caller) {
+    return FormFlow.of(form -> page(caller));
   }
 
-  private static FieldError toFieldError(Reason reason) {
-    return FieldError.of(reason, reason.field().filter(REASON::equals).orElse(""));
+  private FormPage page(Caller caller) {
+    ClosureView view = view();
+    Closure closure = closure(view);
+    ClosureImpact impact =
+        closureService.forecastImpact(user(), sequence).orElseThrow(NotFoundException::new);
+    String title =
+        closure.asked().isPresent()
+            ? "Approve a change to non-working days"
+            : "Remove non-working days";
+    return new FormPage(
+        "calendar/closure.vm",
+        CalendarUrls.below(caller, title),
+        ClosurePage.of(closure, view, impact, caller));
   }
 
-  private ClosureView view(Caller caller) {
+  private ClosureView view() {
     return closureService
-        .view(caller.user())
+        .view(user())
         .filter(ClosureView::manages)
         .orElseThrow(NotFoundException::new);
   }
 
   private Closure closure(ClosureView view) {
     return view.at(sequence).orElseThrow(NotFoundException::new);
-  }
-
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
-    ClosureView view = view(caller);
-    Closure closure = closure(view);
-    ClosureImpact impact =
-        closureService.forecastImpact(caller.user(), sequence).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
-        "calendar/closure.vm",
-        CalendarUrls.below(
-                caller,
-                closure.asked().isPresent()
-                    ? "Approve a change to non-working days"
-                    : "Remove non-working days")
-            .failing(!errors.isEmpty()),
-        ClosurePage.of(closure, view, impact, caller, formData, errors));
   }
 }

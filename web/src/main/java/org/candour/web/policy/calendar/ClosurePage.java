@@ -1,7 +1,5 @@
 package org.candour.web.policy.calendar;
 
-import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
 import org.candour.application.policy.calendar.ClosureView;
@@ -9,9 +7,6 @@ import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.calendar.Closure;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 
 /**
  * View model of a closure that is to be withdrawn or approved.
@@ -35,21 +30,9 @@ public record ClosurePage(
     boolean requestedByCaller,
     boolean needsApproval,
     String addApproverUrl,
-    ClosureImpactSection impact,
-    String reason,
-    String reasonError,
-    String answer,
-    String answerError,
-    String key,
-    ErrorSummary errors) {
+    ClosureImpactSection impact) {
 
-  static ClosurePage of(
-      Closure closure,
-      ClosureView view,
-      ClosureImpact impact,
-      Caller caller,
-      FormData formData,
-      List<FieldError> errors) {
+  static ClosurePage of(Closure closure, ClosureView view, ClosureImpact impact, Caller caller) {
     EntryMetadata asked = closure.asked().orElse(closure.entry()).metadata();
     return new ClosurePage(
         CalendarUrls.closure(caller, closure.sequence()),
@@ -64,12 +47,6 @@ public record ClosurePage(
         view.isRequestedByViewer(closure),
         impact.second(),
         CalendarUrls.appointApproverUrl(view, caller),
-        ClosureImpactSection.of(impact, caller),
-        formData.text(ClosureController.REASON),
-        FieldError.messageFor(ClosureController.REASON, errors),
-        formData.text(ClosureController.ANSWER),
-        FieldError.messageFor(ClosureController.ANSWER, errors),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        ClosureImpactSection.of(impact, caller));
   }
 }

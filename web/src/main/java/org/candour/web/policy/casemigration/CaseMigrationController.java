@@ -12,15 +12,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import org.candour.application.common.command.CaseMigrationCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.casemigration.CaseMigrationService;
 import org.candour.application.policy.casemigration.DryRunService;
-import org.candour.domain.rule.Reason;
+import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 import org.candour.web.common.AbstractController;
@@ -29,11 +29,11 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /**
  * Dry-runs a published version against the open cases and migrates cases to it. The business unit
@@ -47,6 +47,11 @@ public class CaseMigrationController extends AbstractController {
   /** The actions that the version's approver may also take. */
   private static final Set<String> DRY_RUN_ACTIONS = Set.of("try", "stop-trying");
 
+  private static final Control<List<String>> CASES =
+      Control.checkboxes("cases")
+          .required("Select the cases to move to this version.")
+          .onlyIf(data -> !data.is("do", "move-all"));
+
   @Inject DryRunService dryRunService;
   @Inject CaseMigrationService caseMigrationService;
   @Inject VersionService versionService;
@@ -56,17 +61,15 @@ public class CaseMigrationController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("page") @DefaultValue("1") int page) {
-    return show(200, caller(), Math.max(1, page), Set.of(), List.of());
+    return flow(caller(), Math.max(1, page)).show();
   }
 
   @POST
   public Response act(FormData formData) {
     Caller caller = caller();
     VersionView view = version(caller);
-    if (!caller.inBusinessUnit()
-        && !(view.approves() && DRY_RUN_ACTIONS.contains(formData.text("do")))) {
-      throw new NotFoundException();
-    }
+    boolean dryRun = DRY_RUN_ACTIONS.contains(formData.text("do"));
+    require(dryRun ? view.canStartDryRun(caller) : caller.canEditPolicy());
     return switch (formData.text("do")) {
       case "try" -> {
         if (dryRunService
@@ -88,24 +91,14 @@ public class CaseMigrationController extends AbstractController {
     };
   }
 
-  private Response migrate(Caller caller, FormData formData) {
-    List<String> ticked = formData.all("cases");
-    if (!formData.is("do", "move-all") && ticked.isEmpty()) {
-      return show(
-          422,
-          caller,
-          1,
-          Set.of(),
-          List.of(Reason.input("cases", "Select the cases to move to this version.")));
-    }
-    List<String> chosen = formData.is("do", "move-all") ? List.of() : ticked;
-    return OutcomePage.of(
-        caseMigrationService.begin(
-            caller.user(),
-            new CaseMigrationCommand.MoveCases(version, chosen),
-            CommandOptionFields.options(formData)),
-        begun -> redirectToSelf(caller),
-        (status, reasons) -> show(status, caller, 1, Set.copyOf(ticked), reasons));
+  private Response migrate(Caller caller, FormData data) {
+    CaseMigrationCommand.MoveCases command =
+        new CaseMigrationCommand.MoveCases(version, CASES.find(data).orElse(List.of()));
+    return flow(caller, 1)
+        .submit(
+            data,
+            options -> caseMigrationService.begin(user(), command, options),
+            begun -> redirectToSelf(caller));
   }
 
   private Response redirectToSelf(Caller caller) {
@@ -132,36 +125,34 @@ public class CaseMigrationController extends AbstractController {
     return ByteString.utf8(view.policy().orElseThrow().text());
   }
 
-  private Response show(
-      int status, Caller caller, int page, Set<String> ticked, List<Reason> against) {
+  private FormFlow flow(Caller caller, int pageNumber) {
+    return FormFlow.of(form -> page(caller, pageNumber))
+        .controls(CASES)
+        .refusals(
+            reasons ->
+                reasons.stream().map(reason -> FieldError.of(reason, CASES.name())).toList());
+  }
+
+  private FormPage page(Caller caller, int pageNumber) {
     VersionView view = version(caller);
-    if (!caller.inBusinessUnit() && !caller.scrutineer() && !view.approves()) {
-      throw new NotFoundException();
-    }
-    CaseMigrationPage.PageContext asked =
+    require(view.canSeeDryRun(caller));
+    CaseMigrationPage.PageContext context =
         new CaseMigrationPage.PageContext(
             version,
             base(caller),
-            UUID.randomUUID().toString(),
-            caller.inBusinessUnit(),
-            caller.inBusinessUnit() || view.approves(),
+            view.canMigrateCases(caller),
+            view.canStartDryRun(caller),
             whyUnavailable(view, caller),
-            page,
-            ticked,
-            ErrorSummary.of(
-                against.stream().map(reason -> FieldError.of(reason, "cases")).toList()));
-    return PageResponses.show(
-        status,
+            pageNumber);
+    Optional<DryRunView> dryRun =
+        dryRunService
+            .view(user(), DryRunService.version(version))
+            .filter(run -> run.textHash().equals(text(view).sha256()));
+    return new FormPage(
         "casemigration/moves.vm",
         Page.of(caller, MenuSection.POLICY, "Version " + version + " and live cases")
-            .withBreadcrumbs(Link.to("Policy", base(caller) + "/policy"))
-            .failing(!against.isEmpty()),
-        CaseMigrationPage.of(
-            asked,
-            dryRunService
-                .view(caller.user(), DryRunService.version(version))
-                .filter(tried -> tried.textHash().equals(text(view).sha256())),
-            caseMigrationService.view(caller.user(), version)));
+            .withBreadcrumbs(Link.to("Policy", base(caller) + "/policy")),
+        CaseMigrationPage.of(context, dryRun, caseMigrationService.view(user(), version)));
   }
 
   /** Explains why no case can be migrated to the version today; empty if cases can be. */

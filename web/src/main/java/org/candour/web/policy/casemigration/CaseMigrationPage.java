@@ -2,7 +2,6 @@ package org.candour.web.policy.casemigration;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.policy.casemigration.CaseMigrationView;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
@@ -10,13 +9,12 @@ import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.common.Pager;
-import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the dry run and case migration for a published version.
  *
  * @param canDryRun whether the user may start a dry run
- * @param moves whether the user may migrate cases now
+ * @param canMigrate whether the user may migrate cases now
  * @param unavailableReason why migration is unavailable; empty if it is available
  * @param all the number of eligible cases, as text
  * @param rows the cases that would change, for selection
@@ -25,21 +23,18 @@ import org.candour.web.common.form.ErrorSummary;
 public record CaseMigrationPage(
     int version,
     String action,
-    String key,
-    boolean inBusinessUnit,
     boolean canDryRun,
-    boolean moves,
+    boolean canMigrate,
     String unavailableReason,
     String all,
     DryRunPage trial,
     List<Row> rows,
     Pager pager,
-    List<Progress> moving,
-    ErrorSummary errors) {
+    List<Progress> moving) {
   private static final int SIZE = 50;
 
   /** A case and all the changes to it. */
-  public record Row(String reference, String href, List<String> changes, boolean ticked) {}
+  public record Row(String reference, String href, List<String> changes) {}
 
   /**
    * The progress of a migration.
@@ -56,63 +51,56 @@ public record CaseMigrationPage(
   record PageContext(
       int version,
       String base,
-      String key,
-      boolean inBusinessUnit,
+      boolean canMigrate,
       boolean canDryRun,
       String unavailableReason,
-      int page,
-      Set<String> ticked,
-      ErrorSummary errors) {}
+      int page) {}
 
   static CaseMigrationPage of(
-      PageContext asked, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
+      PageContext context, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
     boolean moving = move.filter(view -> view.waiting() > 0).isPresent();
     boolean tried = trial.filter(view -> view.state() == TrialRow.State.DONE).isPresent();
-    String address = asked.base() + "/policy/versions/" + asked.version() + "/cases";
-    ListRows.Page<Row> rows = rows(asked, trial);
-    long able = rows.total() + trial.map(DryRunView::same).orElse(0);
+    String address = context.base() + "/policy/versions/" + context.version() + "/cases";
+    ListRows.Page<Row> rows = rows(context, trial);
+    long eligible = rows.total() + trial.map(DryRunView::same).orElse(0);
     return new CaseMigrationPage(
-        asked.version(),
+        context.version(),
         address,
-        asked.key(),
-        asked.inBusinessUnit(),
-        asked.canDryRun(),
-        asked.inBusinessUnit()
+        context.canDryRun(),
+        context.canMigrate()
             && tried
             && !moving
-            && asked.unavailableReason().isEmpty()
-            && able > 0,
-        asked.unavailableReason(),
-        DryRunChangeLine.cases(able),
-        trial.map(view -> DryRunPage.of(view, asked.base())).orElseGet(DryRunPage::none),
+            && context.unavailableReason().isEmpty()
+            && eligible > 0,
+        context.unavailableReason(),
+        DryRunChangeLine.cases(eligible),
+        trial.map(view -> DryRunPage.of(view, context.base())).orElseGet(DryRunPage::none),
         rows.rows(),
         Pager.of(rows, address + "?page="),
-        move.map(view -> progress(view, asked.base())).stream().toList(),
-        asked.errors());
+        move.map(view -> progress(view, context.base())).stream().toList());
   }
 
-  private static ListRows.Page<Row> rows(PageContext asked, Optional<DryRunView> trial) {
+  private static ListRows.Page<Row> rows(PageContext context, Optional<DryRunView> trial) {
     List<String> named = trial.map(DryRunView::named).orElse(List.of());
-    int from = Math.min(named.size(), (asked.page() - 1) * SIZE);
+    int from = Math.min(named.size(), (context.page() - 1) * SIZE);
     return new ListRows.Page<>(
         named.subList(from, Math.min(named.size(), from + SIZE)).stream()
-            .map(reference -> row(asked, trial.orElseThrow(), reference))
+            .map(reference -> row(context, trial.orElseThrow(), reference))
             .toList(),
-        asked.page(),
+        context.page(),
         SIZE,
         named.size());
   }
 
-  private static Row row(PageContext asked, DryRunView trial, String reference) {
+  private static Row row(PageContext context, DryRunView trial, String reference) {
     return new Row(
         reference,
-        asked.base() + "/cases/" + reference,
+        context.base() + "/cases/" + reference,
         trial.changes().stream()
             .filter(
                 change -> change.cases().stream().anyMatch(c -> c.reference().equals(reference)))
             .map(change -> change.describe() + ".")
-            .toList(),
-        asked.ticked().contains(reference));
+            .toList());
   }
 
   private static Progress progress(CaseMigrationView move, String base) {
@@ -127,17 +115,7 @@ public record CaseMigrationPage(
     long others = move.refused() - move.staying().size();
     return new Progress(
         running,
-        (running
-                ? move.moved() + " of " + DryRunChangeLine.cases(all) + " moved so far."
-                : DryRunChangeLine.cases(move.moved())
-                    + Plural.choose(move.moved(), " was", " were")
-                    + " moved to this version."
-                    + (move.stopped() > 0
-                        ? " The move was stopped with "
-                            + DryRunChangeLine.cases(move.stopped())
-                            + " remaining."
-                        : ""))
-            + begun,
+        describe(move, all) + begun,
         all == 0 ? 100 : (int) (100 * (all - move.waiting()) / all),
         move.staying().stream()
             .map(
@@ -153,5 +131,18 @@ public record CaseMigrationPage(
                     "also stays on its current version.",
                     "also stay on their current version.")
             : "");
+  }
+
+  private static String describe(CaseMigrationView move, long total) {
+    if (move.waiting() > 0) {
+      return move.moved() + " of " + Plural.count(total, "case") + " moved so far.";
+    }
+    String moved = Plural.count(move.moved(), "case was", "cases were") + " moved to this version.";
+    return move.stopped() == 0
+        ? moved
+        : moved
+            + " The move was stopped with "
+            + Plural.count(move.stopped(), "case")
+            + " remaining.";
   }
 }

@@ -39,14 +39,14 @@ public class DraftDryRunController extends AbstractController {
    *
    * @param draft the URL of the draft
    * @param changed whether the draft has changed since the dry run
-   * @param sound whether it has no validation errors, so that it can be run
+   * @param valid whether it has no validation errors, so that it can be run
    */
   public record DraftDryRunPage(
       String title,
       String draft,
-      boolean inBusinessUnit,
+      boolean canEdit,
       boolean changed,
-      boolean sound,
+      boolean valid,
       DryRunPage trial) {}
 
   @GET
@@ -62,7 +62,7 @@ public class DraftDryRunController extends AbstractController {
         new DraftDryRunPage(
             draft.draft().title(),
             draftUrl(),
-            caller.inBusinessUnit(),
+            caller.canEditPolicy(),
             tried.filter(view -> !view.textHash().equals(text(draft).sha256())).isPresent(),
             new FrameworkReader().read(text(draft).array()).framework().isPresent(),
             tried.map(view -> DryRunPage.of(view, base)).orElseGet(DryRunPage::none)));
@@ -89,9 +89,7 @@ public class DraftDryRunController extends AbstractController {
    * one.
    */
   private DraftView draft(Caller caller) {
-    if (!caller.inBusinessUnit() && !caller.scrutineer()) {
-      throw new NotFoundException();
-    }
+    require(caller.canReadDrafts());
     return draftService
         .open(caller.user())
         .orElseThrow(

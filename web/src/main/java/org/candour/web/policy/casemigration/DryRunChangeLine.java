@@ -65,6 +65,9 @@ public record DryRunChangeLine(
   private static String days(Optional<LocalDate> then, Optional<LocalDate> since) {
     String from = then.map(LondonTime::format).orElse("");
     String to = since.map(LondonTime::format).orElse("");
-    return from.isEmpty() ? to : to.isEmpty() ? "was due by " + from : from + ", changing to " + to;
+    if (from.isEmpty()) {
+      return to;
+    }
+    return to.isEmpty() ? "was due by " + from : from + ", changing to " + to;
   }
 }

@@ -3,16 +3,19 @@ package org.candour.web.policy.drafts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
+import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.web.common.Link;
 
 /** Looks up the policy texts that can be compared: the draft, every version and the templates. */
-record ComparablePolicyTexts(Casework casework, Caller caller) {
+record ComparablePolicyTexts(
+    DraftService drafts, VersionService versions, TemplateService templates, Caller caller) {
   static final String DRAFT = "draft";
 
   /**
@@ -45,25 +48,22 @@ record ComparablePolicyTexts(Casework casework, Caller caller) {
       return open().map(draftView -> new Text(DRAFT, "the draft", draftView.policy()));
     }
     return key.matches("[0-9]{1,6}")
-        ? casework.versions().find(caller.user(), Integer.parseInt(key)).flatMap(Text::of)
-        : casework.templates().find(caller.user(), key).map(Text::of);
+        ? versions.find(caller.user(), Integer.parseInt(key)).flatMap(Text::of)
+        : templates.find(caller.user(), key).map(Text::of);
   }
 
   private Optional<DraftView> open() {
-    return casework.drafts().open(caller.user());
+    return drafts.open(caller.user());
   }
 
   /** Returns the draft, the versions (newest first) and then the templates. */
   List<Link> choices() {
     List<Link> choices = new ArrayList<>();
     open().ifPresent(draftView -> choices.add(Link.to("The draft", DRAFT)));
-    casework.versions().all(caller.user()).stream()
+    versions.all(caller.user()).stream()
         .flatMap(versionView -> Text.of(versionView).stream())
         .forEach(text -> choices.add(Link.to("Version " + text.key(), text.key())));
-    casework
-        .templates()
-        .all(caller.user())
-        .forEach(templateView -> choices.add(choice(templateView)));
+    templates.all(caller.user()).forEach(templateView -> choices.add(choice(templateView)));
     return List.copyOf(choices);
   }
 

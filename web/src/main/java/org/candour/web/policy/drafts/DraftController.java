@@ -8,12 +8,15 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.Caller;
@@ -26,10 +29,9 @@ import org.candour.application.policy.VersionView;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.DraftUndoHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -45,22 +47,17 @@ public class DraftController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done, @Context UriInfo here) {
-    return show(
-        200,
-        caller(),
-        FlashMessage.textFor(done),
-        List.of(),
-        List.of(),
-        new FormData(here.getQueryParameters()));
+    return flow(caller(), FlashMessage.textFor(done), List.of())
+        .show(new FormData(here.getQueryParameters()));
   }
 
   @POST
   public Response send(FormData formData) {
     Caller caller = caller();
-    boolean meansPart = formData.is("do", "begin") && !formData.text("at").isEmpty();
-    String part = PolicyUrls.part(caller, formData.text("at"), formData.text("rule"));
-    if (meansPart && caller.inBusinessUnit() && draftService.open(caller.user()).isPresent()) {
-      return PageResponses.redirectTo(part);
+    if (startsAtSection(formData)
+        && caller.canEditPolicy()
+        && draftService.open(user()).isPresent()) {
+      return redirectToSection(caller, formData);
     }
     if (formData.is("do", "undo")) {
       return undo.undo(
@@ -72,36 +69,44 @@ public class DraftController extends AbstractController {
           view -> PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED));
     }
     PolicyDraftCommand command = command(formData);
-    Outcome<DraftView> outcome =
-        draftService.execute(caller.user(), command, CommandOptionFields.options(formData));
-    List<MergeConflictView> clashes =
-        outcome instanceof Outcome.Changed<DraftView> changed
-            ? MergeConflictView.all(changed.current(), updateTargetText(caller))
-            : List.of();
+    return flow(caller, "", List.of())
+        .submit(
+            formData,
+            options -> execute(caller, command, options),
+            draft -> respond(caller, formData, draft));
+  }
+
+  private Outcome<DraftView> execute(
+      Caller caller, PolicyDraftCommand command, CommandOptions options) {
+    Outcome<DraftView> outcome = draftService.execute(user(), command, options);
     if (command instanceof PolicyDraftCommand.ThrowAwayDrafts
         && outcome instanceof Outcome.NotFound) {
-      return PageResponses.redirectTo(
-          PolicyUrls.aside(
-              caller)); // Already discarded, by another user or by a double submission.
+      // Already discarded, by another user or by a double submission.
+      throw new RedirectionException(
+          Response.Status.SEE_OTHER, URI.create(PolicyUrls.aside(caller)));
     }
-    return OutcomePage.of(
-        outcome,
-        view ->
-            command instanceof PolicyDraftCommand.ThrowAwayDrafts
-                ? PageResponses.redirectTo(PolicyUrls.aside(caller), FlashMessage.THROWN_AWAY)
-                : meansPart
-                    ? PageResponses.redirectTo(part)
-                    : PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                "",
-                clashes.isEmpty()
-                    ? reasons.stream().map(reason -> FieldError.of(reason, "")).toList()
-                    : List.of(),
-                clashes,
-                formData));
+    return MergeConflictView.conflictAsResult(outcome);
+  }
+
+  private Response respond(Caller caller, FormData data, DraftView draft) {
+    if (!draft.clashes().isEmpty()) {
+      return flow(caller, "", MergeConflictView.all(draft, updateTargetText(caller)))
+          .conflict(data, List.of());
+    }
+    if (data.is("do", "throw-away")) {
+      return PageResponses.redirectTo(PolicyUrls.aside(caller), FlashMessage.THROWN_AWAY);
+    }
+    return startsAtSection(data)
+        ? redirectToSection(caller, data)
+        : PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED);
+  }
+
+  private static boolean startsAtSection(FormData data) {
+    return data.is("do", "begin") && !data.text("at").isEmpty();
+  }
+
+  private static Response redirectToSection(Caller caller, FormData data) {
+    return PageResponses.redirectTo(PolicyUrls.part(caller, data.text("at"), data.text("rule")));
   }
 
   /** Returns the text of the version that the draft would be updated to. */
@@ -162,28 +167,21 @@ public class DraftController extends AbstractController {
     return Optional.of(text).filter(digits -> digits.matches("[0-9]{1,6}")).map(Integer::valueOf);
   }
 
-  private Response show(
-      int status,
-      Caller caller,
-      String done,
-      List<FieldError> errors,
-      List<MergeConflictView> clashes,
-      FormData formData) {
-    if (!draftService.maySeeDrafts(caller.user())) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
+  private FormFlow flow(Caller caller, String banner, List<MergeConflictView> conflicts) {
+    return FormFlow.of(form -> page(caller, banner, conflicts));
+  }
+
+  private FormPage page(Caller caller, String banner, List<MergeConflictView> conflicts) {
+    require(draftService.maySeeDrafts(user()));
+    return new FormPage(
         "policy/drafts/draft.vm",
-        PolicyUrls.page(caller, "Draft of your policy").failing(!errors.isEmpty()).withBanner(done),
+        PolicyUrls.page(caller, "Draft of your policy").withBanner(banner),
         DraftPage.of(
             caller,
-            draftService.open(caller.user()),
-            draftService.all(caller.user()),
-            versionService.all(caller.user()),
-            templateService.all(caller.user()),
-            errors,
-            clashes,
-            formData));
+            draftService.open(user()),
+            draftService.all(user()),
+            versionService.all(user()),
+            templateService.all(user()),
+            conflicts));
   }
 }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.RevisionRow;
@@ -13,57 +12,58 @@ import org.candour.application.policy.DraftView;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.candour.web.policy.ApprovalResponseFormatter;
 
 /**
  * View model of the open draft, or of the options for starting one.
  *
- * @param draft its id; empty if no draft is open
- * @param returned the reasons why it was returned for changes, newest first
- * @param staleNotices notes on changes that it lacks from other versions or retains from a
- *     withdrawn one
- * @param update the label of the button that updates it
- * @param to the version that it would then be based on; empty if there is none
- * @param inBusinessUnit whether the user may change anything
  * @param aside the drafts that were set aside
- * @param versions the versions that a draft can start from
- * @param templates the templates that it can start from, each with its intended audience
- * @param clashes the merge conflicts with a newer version
- * @param waiting the version awaiting approval
- * @param asked the section that the user wants to edit once a draft is started
+ * @param conflicts the merge conflicts with a newer version
  */
 public record DraftPage(
     String action,
-    String draft,
-    String basedOn,
-    List<String> returned,
-    List<String> staleNotices,
-    String update,
-    String to,
-    boolean inBusinessUnit,
-    List<Saved> saves,
-    List<Link> aside,
-    List<Link> versions,
-    List<TemplateView> templates,
-    List<Link> waiting,
     String versionsPage,
-    String compare,
     String sandbox,
-    List<MergeConflictView> clashes,
-    List<FormData.HiddenField> asked,
-    ErrorSummary errors) {
+    boolean canEdit,
+    Optional<Open> open,
+    StartOptions start,
+    List<Link> aside,
+    List<MergeConflictView> conflicts) {
+
+  /**
+   * The open draft.
+   *
+   * @param returned the reasons why it was returned for changes, newest first
+   * @param staleNotices notes on changes that it lacks from other versions or retains from a
+   *     withdrawn one
+   * @param newerVersion the version that it can be updated to; empty if there is none
+   */
+  public record Open(
+      String id,
+      int basedOn,
+      String compareUrl,
+      List<String> returned,
+      List<String> staleNotices,
+      String newerVersion,
+      List<Saved> saves) {}
+
+  /**
+   * What a draft can start from.
+   *
+   * @param waiting the version awaiting approval, which it cannot
+   */
+  public record StartOptions(
+      List<Link> versions, List<TemplateView> templates, List<Link> waiting) {}
 
   /**
    * One saved revision.
    *
    * @param undo its number, for undoing it; 0 if there is nothing to undo
    */
-  public record Saved(String what, String by, int undo, List<SentenceChangeView> changes) {}
+  public record Saved(String description, String by, int undo, List<SentenceChangeView> changes) {}
 
   static DraftPage of(
       Caller caller,
@@ -71,50 +71,47 @@ public record DraftPage(
       List<DraftRow> all,
       List<VersionView> versions,
       List<TemplateView> templates,
-      List<FieldError> errors,
-      List<MergeConflictView> clashes,
-      FormData formData) {
+      List<MergeConflictView> conflicts) {
+    List<Link> aside =
+        all.stream()
+            .filter(draft -> draft.state() == DraftRow.State.ASIDE)
+            .map(draft -> Link.to(draft.title(), draft.id()))
+            .toList();
     return new DraftPage(
         PolicyUrls.draft(caller),
-        open.map(draftView -> draftView.draft().id()).orElse(""),
-        open.map(draftView -> "version " + draftView.base()).orElse(""),
-        open.map(
-                draftView -> ApprovalResponseFormatter.all(draftView.returned(), draftView.names()))
-            .orElse(List.of()),
-        open.map(draftView -> staleNotices(draftView, versions)).orElse(List.of()),
-        open.filter(DraftView::newer).isPresent() ? "Update the draft" : "Remove those changes",
-        open.flatMap(DraftView::following).map(version -> Integer.toString(version)).orElse(""),
-        caller.inBusinessUnit(),
-        open.map(DraftPage::saves).orElse(List.of()),
-        all.stream()
-            .filter(draftRow -> draftRow.state() == DraftRow.State.ASIDE)
-            .map(draftRow -> Link.to(draftRow.title(), draftRow.id()))
-            .toList(),
-        versions.stream()
-            .filter(
-                versionView ->
-                    versionView.status() != Status.WAITS && versionView.status() != Status.RETURNED)
-            .map(versionView -> version(versionView, versions))
-            .toList(),
-        templates,
-        versions.stream()
-            .filter(versionView -> versionView.status() == Status.WAITS)
-            .map(
-                versionView ->
-                    Link.to(
-                        "Version " + versionView.version(),
-                        PolicyUrls.proposal(caller, versionView.version())))
-            .toList(),
         PolicyUrls.versions(caller),
-        open.map(draftView -> PolicyUrls.compare(caller, draftView.base(), "draft")).orElse(""),
         PolicyUrls.sandbox(caller),
-        clashes,
-        formData.text("at").isEmpty()
-            ? List.of()
-            : Stream.of("at", "rule")
-                .map(name -> new FormData.HiddenField(name, formData.text(name)))
-                .toList(),
-        ErrorSummary.of(errors));
+        caller.canEditPolicy(),
+        open.map(draft -> openDraft(caller, draft, versions)),
+        startOptions(caller, versions, templates),
+        aside,
+        conflicts);
+  }
+
+  private static Open openDraft(Caller caller, DraftView draft, List<VersionView> versions) {
+    return new Open(
+        draft.draft().id(),
+        draft.base(),
+        PolicyUrls.compare(caller, draft.base(), "draft"),
+        ApprovalResponseFormatter.all(draft.returned(), draft.names()),
+        staleNotices(draft, versions),
+        draft.following().map(String::valueOf).orElse(""),
+        saves(draft));
+  }
+
+  private static StartOptions startOptions(
+      Caller caller, List<VersionView> versions, List<TemplateView> templates) {
+    List<Link> bases = new ArrayList<>();
+    List<Link> waiting = new ArrayList<>();
+    for (VersionView view : versions) {
+      if (view.status() == Status.WAITS) {
+        waiting.add(
+            Link.to("Version " + view.version(), PolicyUrls.proposal(caller, view.version())));
+      } else if (view.status() != Status.RETURNED) {
+        bases.add(version(view, versions));
+      }
+    }
+    return new StartOptions(bases, templates, waiting);
   }
 
   private static List<String> staleNotices(DraftView draft, List<VersionView> versions) {
@@ -186,15 +183,14 @@ public record DraftPage(
   }
 
   private static String describe(RevisionRow revisionRow) {
+    int changes = revisionRow.changes().size();
     return switch (revisionRow.kind()) {
       case UNDONE -> "Earlier change undone";
       case UPDATED -> "Updated to match the published versions";
       default ->
-          revisionRow.changes().isEmpty()
+          changes == 0
               ? "The text or its examples changed"
-              : revisionRow.changes().size() == 1
-                  ? "One sentence changed"
-                  : revisionRow.changes().size() + " sentences changed";
+              : Plural.choose(changes, "One sentence", changes + " sentences") + " changed";
     };
   }
 }

@@ -11,12 +11,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.DraftRow;
@@ -33,11 +31,12 @@ import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.policy.drafts.DraftTextPage.Conflict;
 
 /** Edits the draft as YAML text: the policy, one section of it, or its examples. */
 @Path("p/{partnership}/policy/draft/text")
@@ -53,19 +52,13 @@ public class DraftTextController extends AbstractController {
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response show(
-      @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String what,
+      @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String kind,
       @QueryParam("part") @DefaultValue("") String part) {
     Caller caller = caller();
     DraftView draft = open(caller);
-    DraftTextSelector text = new DraftTextSelector(what, part);
-    return show(
-        200,
-        caller,
-        text,
-        draft.draft().revision(),
-        text.of(draft.policy()).orElseThrow(NotFoundException::new),
-        List.of(),
-        List.of());
+    DraftTextSelector selector = new DraftTextSelector(kind, part);
+    String text = selector.of(draft.policy()).orElseThrow(NotFoundException::new);
+    return flow(caller, selector, draft.draft().revision(), text, Conflict.NONE).show();
   }
 
   /** Saves text from the form field, or from an uploaded file in any supported encoding. */
@@ -73,22 +66,23 @@ public class DraftTextController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.POLICY)
-  public Response save(MultivaluedMap<String, String> sent, @Context HttpServletRequest http) {
+  public Response save(FormData formData, @Context HttpServletRequest http) {
     Caller caller = caller();
     DraftView draft = open(caller);
-    FormData formData = new FormData(sent);
+
     if (!formData.is("by", UploadedPolicyText.FIELD)) {
       return write(caller, draft, formData, formData.verbatim("text"));
     }
     UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(http), draft.draft());
     DraftTextSelector selector = selector(formData);
-    String now = selector.of(draft.policy()).orElseThrow(NotFoundException::new);
+    String current = selector.of(draft.policy()).orElseThrow(NotFoundException::new);
     if (!file.errors().isEmpty()) {
-      return show(422, caller, selector, draft.draft().revision(), now, List.of(), file.errors());
+      return flow(caller, selector, draft.draft().revision(), current, Conflict.NONE)
+          .reject(formData, file.errors());
     }
     if (file.revision().isPresent()) {
-      sent.putSingle("revision", Integer.toString(file.revision().get()));
-      return save(caller, draft, formData, file.text());
+      FormData asDownloaded = formData.with("revision", file.revision().get().toString());
+      return save(caller, draft, asDownloaded, file.text());
     }
     return saveInferringBase(
         caller,
@@ -100,14 +94,14 @@ public class DraftTextController extends AbstractController {
 
   /** Saves the text, unless an outdated text was pasted over the one that the form showed. */
   private Response write(Caller caller, DraftView draft, FormData formData, String written) {
-    Function<PolicyText, Optional<PolicyText>> made = applyText(formData, written);
+    if (formData.is(DraftTextPage.ASKED, "yes")) {
+      return save(caller, draft, formData, written);
+    }
+    Function<PolicyText, Optional<PolicyText>> edit = applyText(formData, written);
     Optional<PolicyImportResult> old =
-        formData.is(DraftTextPage.ASKED, "yes")
-            ? Optional.empty()
-            : formData.is(DraftTextPage.KEEPS, UploadedPolicyText.FIELD)
-                ? Optional.of(draftService.mergeImport(caller.user(), draft, made))
-                : draftService.mergeImport(
-                    caller.user(), draft, shownRevision(draft, formData), made);
+        formData.is(DraftTextPage.KEEPS, UploadedPolicyText.FIELD)
+            ? Optional.of(draftService.mergeImport(caller.user(), draft, edit))
+            : draftService.mergeImport(caller.user(), draft, shownRevision(draft, formData), edit);
     return old.map(result -> saveInferringBase(caller, draft, formData, written, result))
         .orElseGet(() -> save(caller, draft, formData, written));
   }
@@ -145,17 +139,15 @@ public class DraftTextController extends AbstractController {
     DraftTextSelector selector = selector(formData);
     int newest = draft.draft().revision();
     List<MergeConflictView> missingChanges =
-        old.older() && !old.asks() && formData.text(DraftTextPage.KEEPS).isEmpty()
+        old.older() && !old.needsConfirmation() && formData.text(DraftTextPage.KEEPS).isEmpty()
             ? missingChanges(draft, formData, written, old)
             : List.of();
     if (!missingChanges.isEmpty()) {
-      return show(
-          409,
-          caller,
-          page(draft, caller, selector, newest, written, missingChanges, List.of())
-              .confirmingMissingChanges(formData.is("by", UploadedPolicyText.FIELD)));
+      Conflict conflict =
+          Conflict.missing(missingChanges, formData.is("by", UploadedPolicyText.FIELD));
+      return flow(caller, selector, newest, written, conflict).conflict(formData, List.of());
     }
-    if (!old.asks()) {
+    if (!old.needsConfirmation()) {
       return save(
           caller,
           formData,
@@ -164,11 +156,8 @@ public class DraftTextController extends AbstractController {
     }
     String text = selector.whole().of(old.policy()).orElse("");
     List<MergeConflictView> undone = MergeConflictView.revertedBy(old, draft);
-    return show(
-        409,
-        caller,
-        page(draft, caller, selector.whole(), newest, text, undone, List.of())
-            .confirmingOutdated());
+    return flow(caller, selector.whole(), newest, text, Conflict.outdated(undone))
+        .conflict(formData, List.of());
   }
 
   /**
@@ -191,12 +180,12 @@ public class DraftTextController extends AbstractController {
    *
    * @param seen the revision that it was based on
    * @param text the text as submitted
-   * @param mine the policy with the edit applied
+   * @param edited the policy with the edit applied
    */
   private record Submission(
-      DraftRow draft, DraftTextSelector what, int seen, String text, PolicyText mine) {
+      DraftRow draft, DraftTextSelector selector, int seen, String text, PolicyText edited) {
     PolicyDraftCommand.ReviseDraft command() {
-      return new PolicyDraftCommand.ReviseDraft(draft.id(), seen, mine.text(), mine.examples());
+      return new PolicyDraftCommand.ReviseDraft(draft.id(), seen, edited.text(), edited.examples());
     }
   }
 
@@ -217,96 +206,69 @@ public class DraftTextController extends AbstractController {
         FlashMessage.DRAFTED);
   }
 
-  private Response save(Caller caller, FormData formData, Submission written, FlashMessage saved) {
-    DraftTextSelector selector = written.what();
-    Outcome<DraftView> outcome =
-        draftService.execute(
-            caller.user(), written.command(), CommandOptionFields.options(formData));
-    if (outcome instanceof Outcome.Changed<DraftView> changed) {
-      return show(
-          409,
-          caller,
-          selector.whole(),
-          changed.current().draft().revision(),
-          selector.whole().of(changed.current().policy()).orElse(""),
-          MergeConflictView.all(
-              changed.current(),
-              draftService
-                  .text(caller.user(), written.draft().id(), changed.current().draft().revision())
-                  .map(PolicyText::text)
-                  .orElse("")),
-          List.of());
-    }
-    return OutcomePage.of(
-        outcome,
-        view ->
-            DraftTextPage.frameworkErrors(
-                        caller, selector.examples(), view.policy().text(), view.policy().examples())
-                    .isEmpty()
-                ? PageResponses.redirectTo(PolicyUrls.draft(caller), saved)
-                : PageResponses.redirectTo(
-                    PolicyUrls.draft(caller) + "/text?what=" + selector.what()),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                selector,
-                written.seen(),
-                written.text(),
-                List.of(),
-                reasons.stream().map(reason -> FieldError.of(reason, "text")).toList()));
+  private Response save(Caller caller, FormData data, Submission edit, FlashMessage message) {
+    return flow(caller, edit.selector(), edit.seen(), edit.text(), Conflict.NONE)
+        .submit(
+            data,
+            options ->
+                MergeConflictView.conflictAsResult(
+                    draftService.execute(user(), edit.command(), options)),
+            draft ->
+                draft.clashes().isEmpty()
+                    ? redirectAfterSave(caller, edit.selector(), draft.policy(), message)
+                    : showConflict(caller, data, edit.selector().whole(), draft));
+  }
+
+  /** Returns to the editor if the saved text has errors. */
+  private static Response redirectAfterSave(
+      Caller caller, DraftTextSelector selector, PolicyText saved, FlashMessage message) {
+    boolean valid =
+        DraftTextPage.frameworkErrors(caller, selector.examples(), saved.text(), saved.examples())
+            .isEmpty();
+    return valid
+        ? PageResponses.redirectTo(PolicyUrls.draft(caller), message)
+        : PageResponses.redirectTo(PolicyUrls.draft(caller) + "/text?what=" + selector.kind());
+  }
+
+  private Response showConflict(
+      Caller caller, FormData data, DraftTextSelector selector, DraftView merged) {
+    int newest = merged.draft().revision();
+    String newestText =
+        draftService.text(user(), merged.draft().id(), newest).map(PolicyText::text).orElse("");
+    Conflict conflict = Conflict.sameSection(MergeConflictView.all(merged, newestText));
+    return flow(caller, selector, newest, selector.of(merged.policy()).orElse(""), conflict)
+        .conflict(data, List.of());
   }
 
   /** Loads the draft for users who may edit it. Others get 404 and can only compare versions. */
   private DraftView open(Caller caller) {
-    return Optional.of(caller)
-        .filter(Caller::inBusinessUnit)
-        .flatMap(otherCaller -> draftService.open(otherCaller.user()))
-        .orElseThrow(NotFoundException::new);
+    require(caller.canEditPolicy());
+    return draftService.open(user()).orElseThrow(NotFoundException::new);
   }
 
-  private Response show(
-      int status,
-      Caller caller,
-      DraftTextSelector selector,
-      int revision,
-      String text,
-      List<MergeConflictView> clashes,
-      List<FieldError> errors) {
-    return show(
-        status, caller, page(open(caller), caller, selector, revision, text, clashes, errors));
+  private FormFlow flow(
+      Caller caller, DraftTextSelector selector, int revision, String text, Conflict conflict) {
+    return FormFlow.of(form -> page(caller, selector, revision, text, conflict))
+        .refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, "text")).toList());
   }
 
-  private static DraftTextPage page(
-      DraftView draft,
-      Caller caller,
-      DraftTextSelector selector,
-      int revision,
-      String text,
-      List<MergeConflictView> clashes,
-      List<FieldError> errors) {
-    PolicyText policy = draft.policy();
-    return DraftTextPage.of(
-        caller,
-        selector,
-        DraftRevisionToken.of(draft.draft(), revision),
-        text,
-        policy.text(),
-        DraftTextSelector.parts(policy),
-        clashes,
-        errors);
-  }
-
-  private Response show(int status, Caller caller, DraftTextPage page) {
-    boolean failing =
-        page.older()
-            || !page.errors().isEmpty()
-            || !page.clashes().isEmpty()
-            || !page.frameworkErrors().isEmpty();
-    return PageResponses.show(
-        status,
+  private FormPage page(
+      Caller caller, DraftTextSelector selector, int revision, String text, Conflict conflict) {
+    DraftView draft = open(caller);
+    DraftTextPage view =
+        DraftTextPage.of(
+            caller,
+            selector,
+            DraftRevisionToken.of(draft.draft(), revision),
+            text,
+            draft.policy().text(),
+            DraftTextSelector.parts(draft.policy()),
+            conflict);
+    boolean failing = conflict.exists() || !view.frameworkErrors().isEmpty();
+    return new FormPage(
         "policy/drafts/text.vm",
         PolicyUrls.belowDraft(caller, "Edit the draft as text").failing(failing),
-        page);
+        view);
   }
 }

@@ -23,15 +23,15 @@ public class DraftTextDownload extends AbstractController {
 
   @GET
   public Response file(
-      @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String what,
+      @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String kind,
       @QueryParam("part") @DefaultValue("") String part) {
     Caller caller = caller();
     DraftView draft = draftService.open(caller.user()).orElseThrow(NotFoundException::new);
-    DraftTextSelector text = new DraftTextSelector(what, part);
-    String kind = part.isEmpty() ? DraftTextSelector.POLICY : part.replaceAll("[^a-z0-9]+", "-");
+    DraftTextSelector text = new DraftTextSelector(kind, part);
+    String stem = part.isEmpty() ? DraftTextSelector.POLICY : part.replaceAll("[^a-z0-9]+", "-");
     String name =
         UploadedPolicyText.downloadName(
-            text.examples() ? DraftTextSelector.EXAMPLES : kind, draft.draft());
+            text.examples() ? DraftTextSelector.EXAMPLES : stem, draft.draft());
     return Response.ok(
             text.of(draft.policy())
                 .orElseThrow(NotFoundException::new)

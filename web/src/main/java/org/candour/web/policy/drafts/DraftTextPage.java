@@ -9,24 +9,19 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
 import org.candour.config.error.FrameworkError;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the draft's text editor.
  *
- * @param what whether it shows the policy or the examples
+ * @param kind whether it shows the policy or the examples
  * @param revision the token of the revision that the form is based on
  * @param part the path of the section shown; empty for the whole document
  * @param parts the separately editable sections
- * @param older whether the text is outdated and would revert the listed changes
- * @param missingChanges if the text lacks changes by others that can be kept, how it was sent
- *     (field or file); otherwise empty
  * @param lines the text split into lines, which validation errors link to
  */
 public record DraftTextPage(
     String action,
-    String what,
+    String kind,
     String part,
     String revision,
     String text,
@@ -34,17 +29,40 @@ public record DraftTextPage(
     List<Link> tabs,
     List<Link> parts,
     List<LineError> frameworkErrors,
-    List<MergeConflictView> clashes,
-    String back,
-    String fileError,
-    boolean older,
-    String missingChanges,
-    ErrorSummary errors) {
+    Conflict conflict,
+    String back) {
   /** The field that confirms that the user has seen what their text reverts. */
   static final String ASKED = "asked";
 
   /** The field that asks to keep changes by others. Its value says how the text was first sent. */
   static final String KEEPS = "keeps";
+
+  /**
+   * Changes by others that the user must see before their text is saved.
+   *
+   * @param older whether the text is outdated and would revert them
+   * @param missingFrom if the text lacks them and they can be kept, how it was sent (field or
+   *     file); otherwise empty
+   */
+  public record Conflict(List<MergeConflictView> changes, boolean older, String missingFrom) {
+    static final Conflict NONE = sameSection(List.of());
+
+    static Conflict sameSection(List<MergeConflictView> changes) {
+      return new Conflict(changes, false, "");
+    }
+
+    static Conflict outdated(List<MergeConflictView> changes) {
+      return new Conflict(changes, true, "");
+    }
+
+    static Conflict missing(List<MergeConflictView> changes, boolean uploaded) {
+      return new Conflict(changes, false, uploaded ? UploadedPolicyText.FIELD : "field");
+    }
+
+    public boolean exists() {
+      return older || !changes.isEmpty();
+    }
+  }
 
   /** A validation error on a line. */
   public record LineError(int line, String message, String fix) {
@@ -65,10 +83,10 @@ public record DraftTextPage(
       String text,
       String policy,
       List<Link> parts,
-      List<MergeConflictView> clashes,
-      List<FieldError> errors) {
+      Conflict conflict) {
     String action = PolicyUrls.draft(caller) + "/text";
     boolean examples = selector.examples();
+    String checkedPolicy = examples ? policy : text;
     return new DraftTextPage(
         action,
         examples ? DraftTextSelector.EXAMPLES : DraftTextSelector.POLICY,
@@ -81,43 +99,17 @@ public record DraftTextPage(
             new Link("Examples", action + "?what=" + DraftTextSelector.EXAMPLES, examples)),
         examples ? List.of() : parts,
         selector.part().isEmpty()
-            ? frameworkErrors(caller, examples, examples ? policy : text, examples ? text : "")
+            ? frameworkErrors(caller, examples, checkedPolicy, text)
             : List.of(),
-        clashes,
-        PolicyUrls.draft(caller),
-        FieldError.messageFor(UploadedPolicyText.FIELD, errors),
-        false,
-        "",
-        ErrorSummary.of(errors));
+        conflict,
+        PolicyUrls.draft(caller));
   }
 
-  /** Returns a copy that asks for confirmation before saving an outdated text. */
-  DraftTextPage confirmingOutdated() {
-    return withPrompt(true, "");
-  }
-
-  /** Returns a copy that asks whether to keep the changes by others that the text lacks. */
-  DraftTextPage confirmingMissingChanges(boolean file) {
-    return withPrompt(false, file ? UploadedPolicyText.FIELD : "field");
-  }
-
-  private DraftTextPage withPrompt(boolean undoes, String how) {
-    return new DraftTextPage(
-        action,
-        what,
-        part,
-        revision,
-        text,
-        lines,
-        tabs,
-        parts,
-        frameworkErrors,
-        clashes,
-        back,
-        fileError,
-        undoes,
-        how,
-        errors);
+  /**
+   * A browser drops a line break at the start of a text area, so this one protects any in the text.
+   */
+  public String editorText() {
+    return "\n" + text;
   }
 
   /** Returns the validation errors in the policy, or in the definition of its examples. */
@@ -128,16 +120,17 @@ public record DraftTextPage(
         reader.read(
             policy.getBytes(StandardCharsets.UTF_8),
             new UploadContext(Optional.of(caller.user().partnership()), Optional.empty()));
-    List<FrameworkError> errors =
-        ofExamples
-            ? read.framework()
-                .filter(framework -> !examples.isBlank())
-                .map(
-                    framework ->
-                        reader.examples(framework, examples.getBytes(StandardCharsets.UTF_8)))
-                .map(FrameworkReadResult::frameworkErrors)
-                .orElse(List.of())
-            : read.frameworkErrors();
-    return errors.stream().map(LineError::of).toList();
+    if (!ofExamples) {
+      return lineErrors(read);
+    }
+    if (examples.isBlank() || read.framework().isEmpty()) {
+      return List.of();
+    }
+    return lineErrors(
+        reader.examples(read.framework().get(), examples.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static List<LineError> lineErrors(FrameworkReadResult result) {
+    return result.frameworkErrors().stream().map(LineError::of).toList();
   }
 }

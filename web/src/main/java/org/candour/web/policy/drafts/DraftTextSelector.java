@@ -13,7 +13,7 @@ import org.candour.web.common.Link;
  *
  * @param part the path of the section; empty for the whole document
  */
-record DraftTextSelector(String what, String part) {
+record DraftTextSelector(String kind, String part) {
   static final String POLICY = "policy";
   static final String EXAMPLES = "examples";
 
@@ -25,12 +25,12 @@ record DraftTextSelector(String what, String part) {
       Pattern.compile("[^.\\[]+|(bodies|reviews)[.][^.\\[]+").asMatchPredicate();
 
   boolean examples() {
-    return what.equals(EXAMPLES);
+    return kind.equals(EXAMPLES);
   }
 
   /** Returns a selector for the whole document. */
   DraftTextSelector whole() {
-    return new DraftTextSelector(what, "");
+    return new DraftTextSelector(kind, "");
   }
 
   private String document(PolicyText policy) {

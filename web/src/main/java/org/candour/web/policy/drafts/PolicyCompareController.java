@@ -9,8 +9,9 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.DraftService;
+import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -23,7 +24,8 @@ import org.candour.web.common.PageResponses;
 @RequestScoped
 public class PolicyCompareController extends AbstractController {
   @Inject VersionService versionService;
-  @Inject Casework casework;
+  @Inject TemplateService templateService;
+  @Inject DraftService draftService;
 
   @GET
   @RateLimited(RateLimit.POLICY)
@@ -31,7 +33,8 @@ public class PolicyCompareController extends AbstractController {
       @QueryParam("from") @DefaultValue("") String from,
       @QueryParam("to") @DefaultValue(ComparablePolicyTexts.DRAFT) String to) {
     Caller caller = caller();
-    ComparablePolicyTexts texts = new ComparablePolicyTexts(casework, caller);
+    ComparablePolicyTexts texts =
+        new ComparablePolicyTexts(draftService, versionService, templateService, caller);
     ComparablePolicyTexts.Text older = texts.of(from).orElseThrow(NotFoundException::new);
     ComparablePolicyTexts.Text newer = texts.of(to).orElseThrow(NotFoundException::new);
     return PageResponses.show(

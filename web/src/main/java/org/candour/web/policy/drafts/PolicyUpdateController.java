@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
@@ -27,9 +26,7 @@ public class PolicyUpdateController extends AbstractController {
   @RateLimited(RateLimit.POLICY)
   public Response show() {
     Caller caller = caller();
-    if (!draftService.maySeeDrafts(caller.user())) {
-      throw new NotFoundException();
-    }
+    require(draftService.maySeeDrafts(user()));
     boolean draftOpen = draftService.open(caller.user()).isPresent();
     return PageResponses.show(
         "policy/drafts/update.vm",

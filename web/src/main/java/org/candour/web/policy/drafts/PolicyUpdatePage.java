@@ -11,7 +11,7 @@ import org.candour.application.policy.PolicyUpdateService;
  * @param bundled its number; 0 when nothing is on offer
  * @param basedOn the partnership's version that it would change
  * @param draft the URL of the draft page, which also receives the form
- * @param inBusinessUnit whether the user may begin a draft
+ * @param canEdit whether the user may begin a draft
  * @param draftOpen whether another draft must be set aside first
  */
 public record PolicyUpdatePage(
@@ -21,7 +21,7 @@ public record PolicyUpdatePage(
     List<SentenceChangeView> changes,
     List<MergeConflictView> conflicts,
     String draft,
-    boolean inBusinessUnit,
+    boolean canEdit,
     boolean draftOpen) {
   static PolicyUpdatePage of(Caller caller, PolicyUpdateService.Offer offer, boolean draftOpen) {
     BundledUpdate update = offer.update();
@@ -35,7 +35,7 @@ public record PolicyUpdatePage(
             : MergeConflictView.between(
                 update.conflicts(), offer.current().text(), update.bundled()),
         PolicyUrls.draft(caller),
-        caller.inBusinessUnit(),
+        caller.canEditPolicy(),
         draftOpen);
   }
 

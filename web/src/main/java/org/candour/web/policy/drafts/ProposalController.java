@@ -18,16 +18,16 @@ import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.casemigration.DryRunService;
-import org.candour.config.review.DraftComparison;
+import org.candour.config.review.DraftReviewService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +36,15 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ProposalController extends AbstractController {
+  private static final Control<Boolean> APPROVES =
+      Control.choice(
+              "answer",
+              List.of("approve", "return"),
+              "Select whether to approve or return this version")
+          .map("approve"::equals);
+  private static final Control<String> REASON = Control.text("reason");
+
+  @Inject DraftReviewService reviews;
   @Inject VersionService versionService;
   @Inject DryRunService dryRunService;
 
@@ -45,83 +54,59 @@ public class ProposalController extends AbstractController {
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response show(@QueryParam("done") @Nullable String done) {
-    Caller caller = caller();
-    return show(200, caller, FlashMessage.textFor(done), FormData.empty(), List.of());
+    return flow(caller(), FlashMessage.textFor(done)).show();
   }
 
   @POST
   @RateLimited(RateLimit.POLICY)
-  public Response answer(FormData formData) {
+  public Response answer(FormData data) {
     Caller caller = caller();
-    boolean approves = formData.is("answer", "approve");
-    if (!approves && !formData.is("answer", "return")) {
-      return show(
-          422,
-          caller,
-          "",
-          formData,
-          List.of(FieldError.input("answer", "Select whether to approve or return this version")));
-    }
-    PolicyVersionCommand command =
-        approves
-            ? new PolicyVersionCommand.ApproveVersion(version, formData.text("text"))
-            : new PolicyVersionCommand.ReturnVersion(
-                version, formData.text("text"), formData.text("reason"));
-    return OutcomePage.of(
-        versionService.execute(caller.user(), command, CommandOptionFields.options(formData)),
-        after ->
-            PageResponses.redirectTo(
-                PolicyUrls.versions(caller),
-                approves ? FlashMessage.PUBLISHED : FlashMessage.RETURNED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                "",
-                formData,
-                reasons.stream()
-                    .map(r -> FieldError.of(r, r.field().filter("reason"::equals).orElse("")))
-                    .toList()));
+    return flow(caller, "")
+        .submit(
+            data,
+            options -> versionService.execute(user(), command(data), options),
+            view ->
+                PageResponses.redirectTo(
+                    PolicyUrls.versions(caller),
+                    APPROVES.get(data) ? FlashMessage.PUBLISHED : FlashMessage.RETURNED));
   }
 
-  private Response show(
-      int status, Caller caller, String done, FormData formData, List<FieldError> errors) {
-    VersionView view =
-        versionService
-            .find(caller.user(), version)
-            .filter(versionView -> versionView.proposed().isPresent())
-            .orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
+  private PolicyVersionCommand command(FormData data) {
+    String checksum = data.text("text");
+    return APPROVES.get(data)
+        ? new PolicyVersionCommand.ApproveVersion(version, checksum)
+        : new PolicyVersionCommand.ReturnVersion(version, checksum, REASON.find(data).orElse(""));
+  }
+
+  private FormFlow flow(Caller caller, String banner) {
+    return FormFlow.of(form -> page(caller, banner)).controls(APPROVES, REASON);
+  }
+
+  private FormPage page(Caller caller, String banner) {
+    VersionView view = versionService.find(user(), version).orElseThrow(NotFoundException::new);
+    require(view.proposed().isPresent());
+    boolean noApprover = versionService.approvers(user(), view.writers()).isEmpty();
+    return new FormPage(
         "policy/drafts/proposal.vm",
-        PolicyUrls.belowVersions(caller, "Version " + version)
-            .failing(!errors.isEmpty())
-            .withBanner(done),
-        ProposalPage.of(
-            caller,
-            view,
-            versionService.approvers(caller.user(), view.writers()).isEmpty(),
-            impact(caller, view),
-            formData,
-            errors));
+        PolicyUrls.belowVersions(caller, "Version " + version).withBanner(banner),
+        ProposalPage.of(caller, view, noApprover, impact(view)));
   }
 
-  private ProposalPage.Impact impact(Caller caller, VersionView view) {
-    VersionService versions = versionService;
+  private ProposalPage.Impact impact(VersionView view) {
     Optional<PolicyText> before =
-        versions.find(caller.user(), view.basedOn()).flatMap(VersionView::policy);
-    return new ProposalPage.Impact(
-        before.flatMap(was -> view.policy().map(is -> versions.between(was, is))).orElse(List.of()),
-        before
-            .flatMap(was -> view.policy().map(is -> versions.examplesChanged(was, is)))
-            .orElse(List.of()),
-        versions.inheritedChanges(caller.user(), view),
-        versions.revertingVersions(caller.user(), view),
-        before
-            .flatMap(was -> view.policy().flatMap(is -> DraftComparison.of(was.text(), is.text())))
-            .map(
-                comparison ->
-                    ChangeSummary.of(comparison, dryRunService.preview(caller.user(), view)))
-            .orElse(ChangeSummary.none()));
+        versionService.find(user(), view.basedOn()).flatMap(VersionView::policy);
+    Optional<PolicyText> after = view.policy();
+    boolean comparable = before.isPresent() && after.isPresent();
+    ChangeSummary overview =
+        reviews
+            .compare(user(), view)
+            .map(comparison -> ChangeSummary.of(comparison, dryRunService.preview(user(), view)))
+            .orElse(ChangeSummary.none());
+    return ProposalPage.Impact.of(
+        comparable ? versionService.between(before.get(), after.get()) : List.of(),
+        comparable ? versionService.examplesChanged(before.get(), after.get()) : List.of(),
+        versionService.inheritedChanges(user(), view),
+        versionService.revertingVersions(user(), view),
+        overview);
   }
 }

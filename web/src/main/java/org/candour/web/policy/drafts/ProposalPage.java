@@ -3,7 +3,6 @@ package org.candour.web.policy.drafts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.policy.InheritedChanges;
@@ -18,9 +17,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.PolicyPage;
@@ -28,16 +24,9 @@ import org.candour.web.policy.PolicyPage;
 /**
  * View model of a version sent for approval.
  *
- * @param text the SHA-256 of the text shown, which is what gets approved
- * @param answers whether the user may approve it
- * @param returns whether the user may return it
- * @param canDryRun whether the user may see its dry run against open cases
+ * @param checksum the SHA-256 of the text shown, which is what gets approved
  * @param noApproverMessage what to do if no eligible approver remains; otherwise empty
- * @param people the URL for making appointments
  * @param warnings the checker's non-blocking warnings
- * @param kept the changes that it retains from its base version, if that was withdrawn
- * @param undoing the scheduled versions that would revert its changes
- * @param examples the examples that have changed
  * @param noted anything noteworthy about its actual or prospective approver
  * @param responses who responded, when and why, including to earlier texts with the same number
  */
@@ -45,35 +34,28 @@ public record ProposalPage(
     int version,
     String status,
     String from,
-    String sentBy,
-    String writers,
-    String summary,
+    Submission submission,
     List<String> noted,
     List<String> responses,
-    String action,
-    String whole,
-    String versions,
-    String text,
-    String key,
-    boolean answers,
-    boolean returns,
-    boolean canDryRun,
+    Links links,
+    String checksum,
+    Permissions permissions,
     String noApproverMessage,
-    String people,
-    String answer,
-    String reason,
-    String reasonError,
     List<String> warnings,
-    List<RetainedChangesView> kept,
-    List<RevertingVersionView> undoing,
-    List<SentenceChangeView> changes,
-    List<String> examples,
-    ChangeSummary overview,
-    ErrorSummary errors) {
+    Impact impact) {
+
+  public record Submission(String sentBy, String writers, String summary) {}
+
+  public record Links(String action, String policy, String versions, String people) {}
+
+  public record Permissions(boolean canApprove, boolean canReturn, boolean canSeeDryRun) {}
 
   /** Returns whether the author's summary says anything other than the list of changes. */
   public boolean hasOwnSummary() {
-    return !summary.replaceAll("\\s", "").equals(overview.suggestion().replaceAll("\\s", ""));
+    return !submission
+        .summary()
+        .replaceAll("\\s", "")
+        .equals(impact.overview().suggestion().replaceAll("\\s", ""));
   }
 
   /**
@@ -84,20 +66,28 @@ public record ProposalPage(
    * @param kept the changes that it retains from its base version, if that was withdrawn
    * @param undoing the scheduled versions that would revert its changes
    */
-  record Impact(
-      List<ChangedSentence> changes,
+  public record Impact(
+      List<SentenceChangeView> changes,
       List<String> examples,
-      Optional<InheritedChanges> kept,
-      List<RevertingVersion> undoing,
-      ChangeSummary overview) {}
+      List<RetainedChangesView> kept,
+      List<RevertingVersionView> undoing,
+      ChangeSummary overview) {
+    static Impact of(
+        List<ChangedSentence> changes,
+        List<String> examples,
+        Optional<InheritedChanges> kept,
+        List<RevertingVersion> undoing,
+        ChangeSummary overview) {
+      return new Impact(
+          SentenceChangeView.all(changes),
+          examples,
+          RetainedChangesView.all(kept.stream().toList()),
+          RevertingVersionView.all(undoing),
+          overview);
+    }
+  }
 
-  static ProposalPage of(
-      Caller caller,
-      VersionView view,
-      boolean stuck,
-      Impact told,
-      FormData formData,
-      List<FieldError> errors) {
+  static ProposalPage of(Caller caller, VersionView view, boolean noApprover, Impact impact) {
     ProposedVersion proposed = view.proposed().orElseThrow();
     JournalEntry sent = proposed.entry();
     Optional<FrameworkReadResult> read =
@@ -108,38 +98,30 @@ public record ProposalPage(
                         .read(
                             policyText.text().getBytes(StandardCharsets.UTF_8),
                             UploadContext.to(caller.user().partnership(), view.from())));
-    boolean waits = proposed.isPending();
+
     return new ProposalPage(
         view.version(),
         view.status().label(),
         LondonTime.format(view.from()),
-        view.name(sent.metadata().by().person())
-            + ", "
-            + LondonTime.format(sent.metadata().recorded()),
-        Sentence.and(proposed.sent().writers().stream().map(view::name).sorted().toList()),
-        read.flatMap(FrameworkReadResult::framework).map(Framework::changes).orElse(""),
+        new Submission(
+            view.name(sent.metadata().by().person())
+                + ", "
+                + LondonTime.format(sent.metadata().recorded()),
+            Sentence.and(proposed.sent().writers().stream().map(view::name).sorted().toList()),
+            read.flatMap(FrameworkReadResult::framework).map(Framework::changes).orElse("")),
         view.noted(),
         ApprovalResponseFormatter.all(view.answers(), view.names()),
-        PolicyUrls.proposal(caller, view.version()),
-        PolicyUrls.version(caller, view.version()),
-        PolicyUrls.versions(caller),
+        new Links(
+            PolicyUrls.proposal(caller, view.version()),
+            PolicyUrls.version(caller, view.version()),
+            PolicyUrls.versions(caller),
+            PolicyUrls.people(caller)),
         view.sha256(),
-        UUID.randomUUID().toString(),
-        view.approves(),
-        waits && (caller.inBusinessUnit() || view.approves()),
-        waits && (caller.maySeeAccessLog() || view.approves()),
-        waits && stuck ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
-        PolicyUrls.people(caller),
-        formData.text("answer"),
-        formData.text("reason"),
-        FieldError.messageFor("reason", errors),
+        new Permissions(
+            view.approves(), view.canReturn(caller), view.isPending() && view.canSeeDryRun(caller)),
+        view.isPending() && noApprover ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
         view.policy().map(policyText -> warnings(policyText.text(), read)).orElse(List.of()),
-        RetainedChangesView.all(told.kept().stream().toList()),
-        RevertingVersionView.all(told.undoing()),
-        SentenceChangeView.all(told.changes()),
-        told.examples(),
-        told.overview(),
-        ErrorSummary.of(errors));
+        impact);
   }
 
   private static List<String> warnings(String text, Optional<FrameworkReadResult> read) {

@@ -1,7 +1,5 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -23,27 +21,16 @@ final class ResubmissionDefaults {
    * since.
    */
   static FormData of(DraftView draft, LocalDate earliest) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    Optional.of(draft)
-        .filter(draftView -> !draftView.returned().isEmpty() && !isUpdatedSince(draftView))
-        .flatMap(draftView -> text(draftView, "in force from"))
-        .flatMap(ResubmissionDefaults::day)
-        .filter(day -> !day.isBefore(earliest))
-        .ifPresent(
-            day -> {
-              fields.putAll(startingOn(day).fields());
-              fields.putSingle("summary", text(draft, "changes").orElse(""));
-            });
-    return new FormData(fields);
-  }
-
-  /** Returns a form with only the start date filled in. */
-  static FormData startingOn(LocalDate day) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    fields.putSingle("from-day", Integer.toString(day.getDayOfMonth()));
-    fields.putSingle("from-month", Integer.toString(day.getMonthValue()));
-    fields.putSingle("from-year", Integer.toString(day.getYear()));
-    return new FormData(fields);
+    if (draft.returned().isEmpty() || isUpdatedSince(draft)) {
+      return FormData.empty();
+    }
+    Optional<LocalDate> from = text(draft, "in force from").flatMap(ResubmissionDefaults::day);
+    if (from.isEmpty() || from.get().isBefore(earliest)) {
+      return FormData.empty();
+    }
+    return FormData.empty()
+        .with("from", from.get())
+        .with("summary", text(draft, "changes").orElse(""));
   }
 
   /**

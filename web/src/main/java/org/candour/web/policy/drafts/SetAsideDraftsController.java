@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -25,9 +24,7 @@ public class SetAsideDraftsController extends AbstractController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    if (!draftService.maySeeDrafts(caller.user())) {
-      throw new NotFoundException();
-    }
+    require(draftService.maySeeDrafts(user()));
     return PageResponses.show(
         200,
         "policy/drafts/aside.vm",

@@ -8,17 +8,12 @@ import org.candour.domain.time.LondonTime;
 /**
  * View model of the drafts that were set aside.
  *
- * @param inBusinessUnit whether the user may resume or discard them
+ * @param canEdit whether the user may resume or discard them
  * @param open whether another draft is open, so that none can be resumed
  * @param left the drafts that seem obsolete, if there are several
  */
 public record SetAsideDraftsPage(
-    String title,
-    String action,
-    boolean inBusinessUnit,
-    boolean open,
-    List<Row> drafts,
-    List<Row> left) {
+    String title, String action, boolean canEdit, boolean open, List<Row> drafts, List<Row> left) {
   static final String TITLE = "Drafts set aside";
 
   /**
@@ -47,7 +42,7 @@ public record SetAsideDraftsPage(
     return new SetAsideDraftsPage(
         TITLE,
         PolicyUrls.draft(caller),
-        caller.inBusinessUnit(),
+        caller.canEditPolicy(),
         open,
         rows,
         left.size() > 1 ? left : List.of());

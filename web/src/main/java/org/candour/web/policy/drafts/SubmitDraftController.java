@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -12,7 +11,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,11 +19,13 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionService;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -34,11 +34,11 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftLoader;
 import org.candour.web.policy.parts.DraftReviewer;
@@ -51,6 +51,12 @@ import org.candour.web.policy.parts.QuestionView;
 @RequestScoped
 public class SubmitDraftController extends AbstractController {
   private static final int MAX_SUMMARY_LENGTH = 4000;
+  private static final Control<LocalDate> FROM =
+      Control.date("from", "The date").required("Enter the date it takes effect");
+  private static final Control<String> SUMMARY =
+      Control.text("summary")
+          .required("Enter a summary of the changes")
+          .check(text -> text.length() <= MAX_SUMMARY_LENGTH, "Shorten the summary of the changes");
 
   @Inject VersionService versionService;
   @Inject DraftService draftService;
@@ -60,56 +66,70 @@ public class SubmitDraftController extends AbstractController {
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response form() {
-    Caller caller = caller();
-    DraftView draft = open(caller);
-    LocalDate earliest = versionService.earliestStart(caller.user());
+    OpenDraft open = open();
+    FormData defaults = defaults(open.draft());
+    if (open.read().frameworkErrors().isEmpty()) {
+      return flow(open).show(defaults);
+    }
+    FieldError error =
+        FieldError.input(SubmitDraftPage.CHECKS, "Fix the errors in the draft before you send it");
+    // Nothing was submitted, so the error does not make this a refusal.
+    return Response.fromResponse(flow(open).reject(defaults, List.of(error)))
+        .status(Response.Status.OK)
+        .build();
+  }
+
+  private FormData defaults(DraftView draft) {
+    LocalDate earliest = versionService.earliestStart(user());
     FormData previous = ResubmissionDefaults.of(draft, earliest);
-    OpenDraft open = drafts.open(caller());
-    return show(
-        200,
-        open,
-        Map.of(),
-        previous.fields().isEmpty() && earliest.equals(LondonTime.dayOf(now()))
-            ? ResubmissionDefaults.startingOn(earliest)
-            : previous,
-        open.read().frameworkErrors().isEmpty()
-            ? List.of()
-            : List.of(
-                FieldError.input(
-                    SubmitDraftPage.CHECKS, "Fix the errors in the draft before you send it")));
+    boolean canStartToday = earliest.equals(LondonTime.dayOf(now()));
+    return previous.fields().isEmpty() && canStartToday
+        ? previous.with(FROM.name(), earliest)
+        : previous;
   }
 
   @POST
   @RateLimited(RateLimit.TRIAL)
-  public Response send(FormData formData) {
-    Caller caller = caller();
-    DraftView draft = open(caller);
-    DateInput from = DateInput.read("from", formData);
-    List<FieldError> errors = validate(formData, from);
-    OpenDraft open = drafts.open(caller());
-    int seen = DraftRevisionToken.parse(formData.text("revision"), draft.draft());
+  public Response send(FormData data) {
+    OpenDraft open = open();
+    DraftRow draft = open.draft().draft();
+    int seen = DraftRevisionToken.parse(data.text("revision"), draft);
     DraftReviewer.Answered answered =
-        seen == draft.draft().revision()
-            ? reviewer.answer(open, formData, true)
-            : new DraftReviewer.Answered(draft.policy(), Map.of());
-    if (!errors.isEmpty() || !answered.errors().isEmpty()) {
-      return show(422, open, answered.errors(), formData, errors);
+        seen == draft.revision()
+            ? reviewer.answer(open, data, true)
+            : new DraftReviewer.Answered(open.draft().policy(), Map.of());
+    if (!answered.errors().isEmpty()) {
+      return rejectAnswers(open, data, answered.errors());
     }
-    LocalDate day = from.when().orElseThrow().day();
-    return OutcomePage.of(
-        versionService.execute(
-            caller.user(),
-            new PolicyVersionCommand.SendDraft(
-                draft.draft().id(),
-                save(open, seen, answered.policy()),
-                day,
-                formData.text("summary")),
-            CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(
-                PolicyUrls.proposal(caller, view.version()), FlashMessage.SENT_FOR_APPROVAL),
-        (status, reasons) ->
-            show(status, drafts.open(caller()), Map.of(), formData, errors(reasons)));
+    return flow(open)
+        .submit(
+            data,
+            options -> {
+              int revision = save(open, seen, answered.policy());
+              PolicyVersionCommand command =
+                  new PolicyVersionCommand.SendDraft(
+                      draft.id(), revision, FROM.get(data), SUMMARY.get(data));
+              return versionService.execute(user(), command, options);
+            },
+            view ->
+                PageResponses.redirectTo(
+                    PolicyUrls.proposal(open.caller(), view.version()),
+                    FlashMessage.SENT_FOR_APPROVAL));
+  }
+
+  private FormFlow flow(OpenDraft open) {
+    return FormFlow.of(form -> page(open, reviewer.view(open, form.data(), Map.of())))
+        .controls(FROM, SUMMARY)
+        .refusals(SubmitDraftController::errors)
+        .reloading(() -> flow(drafts.open(caller())));
+  }
+
+  private Response rejectAnswers(OpenDraft open, FormData data, Map<String, String> answerErrors) {
+    DraftReviewer.View review = reviewer.view(open, data, answerErrors);
+    List<FieldError> errors = new ArrayList<>(QuestionView.errors(review.questions()));
+    FROM.error(data).ifPresent(errors::add);
+    SUMMARY.error(data).ifPresent(errors::add);
+    return FormFlow.of(form -> page(open, review)).reject(data, errors);
   }
 
   /**
@@ -136,14 +156,15 @@ public class SubmitDraftController extends AbstractController {
    */
   private static List<FieldError> errors(List<Reason> reasons) {
     List<FieldError> errors = new ArrayList<>();
-    long written = reasons.stream().filter(SubmitDraftController::concernsText).count();
-    if (written > 0) {
+    long textErrors = reasons.stream().filter(SubmitDraftController::concernsText).count();
+    if (textErrors > 0) {
       errors.add(
           FieldError.input(
               SubmitDraftPage.CHECKS,
-              (written == 1
-                      ? "One error in the draft prevents"
-                      : written + " errors in the draft prevent")
+              Plural.choose(
+                      textErrors,
+                      "One error in the draft prevents",
+                      textErrors + " errors in the draft prevent")
                   + " it from being sent. Fix this first"));
     }
     reasons.stream()
@@ -164,27 +185,8 @@ public class SubmitDraftController extends AbstractController {
     return FieldError.of(reason, reason.field().filter("from"::equals).orElse(""));
   }
 
-  private List<FieldError> validate(FormData formData, DateInput from) {
-    List<FieldError> errors = new ArrayList<>();
-    if (from.errors().isPresent()) {
-      errors.add(FieldError.input("from", "The date " + from.errors().get()));
-    } else if (from.when().isEmpty()) {
-      errors.add(FieldError.input("from", "Enter the date it takes effect"));
-    }
-    String summary = formData.text("summary");
-    if (summary.isEmpty()) {
-      errors.add(FieldError.input("summary", "Enter a summary of the changes"));
-    } else if (summary.length() > MAX_SUMMARY_LENGTH) {
-      errors.add(FieldError.input("summary", "Shorten the summary of the changes"));
-    }
-    return errors;
-  }
-
-  private DraftView open(Caller caller) {
-    return Optional.of(caller)
-        .filter(Caller::inBusinessUnit)
-        .flatMap(otherCaller -> draftService.open(otherCaller.user()))
-        .orElseThrow(NotFoundException::new);
+  private OpenDraft open() {
+    return drafts.openForWrite(caller());
   }
 
   /** Returns the draft's authors, including the sender. */
@@ -194,21 +196,12 @@ public class SubmitDraftController extends AbstractController {
         .collect(Collectors.toSet());
   }
 
-  private Response show(
-      int status,
-      OpenDraft open,
-      Map<String, String> wrongAnswers,
-      FormData formData,
-      List<FieldError> others) {
+  private FormPage page(OpenDraft open, DraftReviewer.View review) {
     Caller caller = open.caller();
     DraftView draft = open.draft();
-    DraftReviewer.View review = reviewer.view(open, formData, wrongAnswers);
-    List<FieldError> errors =
-        Stream.concat(QuestionView.errors(review.questions()).stream(), others.stream()).toList();
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "policy/drafts/send.vm",
-        PolicyUrls.belowDraft(caller, "Send for approval").failing(!errors.isEmpty()),
+        PolicyUrls.belowDraft(caller, "Send for approval"),
         SubmitDraftPage.of(
             caller,
             draft,
@@ -217,8 +210,6 @@ public class SubmitDraftController extends AbstractController {
             versionService.changes(caller.user(), draft),
             versionService.revertingVersions(caller.user(), draft),
             review,
-            versionService.earliestStart(caller.user()),
-            formData,
-            errors));
+            versionService.earliestStart(caller.user())));
   }
 }

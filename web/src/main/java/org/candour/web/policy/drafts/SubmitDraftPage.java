@@ -2,7 +2,6 @@ package org.candour.web.policy.drafts;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.policy.DraftView;
@@ -11,10 +10,6 @@ import org.candour.application.policy.RevertingVersion;
 import org.candour.config.published.DraftPolicies;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftReviewer;
 
@@ -34,12 +29,8 @@ public record SubmitDraftPage(
     String action,
     String back,
     String revision,
-    String key,
     String earliest,
-    Question.Parts from,
-    String fromError,
-    String summary,
-    String summaryError,
+    String suggestedSummary,
     String approvers,
     String noApproverMessage,
     String people,
@@ -47,59 +38,49 @@ public record SubmitDraftPage(
     int withdrawn,
     List<RevertingVersionView> undoing,
     List<SentenceChangeView> changes,
-    DraftReviewer.View review,
-    ErrorSummary errors) {
+    DraftReviewer.View review) {
   /** The id of the link to the draft's checks page. */
   static final String CHECKS = "checks";
 
   static SubmitDraftPage of(
       Caller caller,
       DraftView draft,
-      List<String> left,
+      List<String> eligible,
       boolean unchanged,
       List<ChangedSentence> changes,
       List<RevertingVersion> undoing,
       DraftReviewer.View review,
-      LocalDate earliest,
-      FormData formData,
-      List<FieldError> errors) {
+      LocalDate earliest) {
     return new SubmitDraftPage(
         PolicyUrls.draft(caller) + "/proposal",
         PolicyUrls.draft(caller),
         DraftRevisionToken.of(draft.draft(), draft.draft().revision()),
-        UUID.randomUUID().toString(),
         LondonTime.format(earliest),
-        Question.Parts.of("from", formData),
-        FieldError.messageFor("from", errors),
-        formData.text("summary").isEmpty()
-            ? (review.changes().lines().isEmpty()
-                ? DraftPolicies.summary(changes)
-                : review.changes().suggestion())
-            : formData.text("summary"),
-        FieldError.messageFor("summary", errors),
-        approvers(caller, left),
-        left.isEmpty() ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
+        review.changes().lines().isEmpty()
+            ? DraftPolicies.summary(changes)
+            : review.changes().suggestion(),
+        approvers(caller, eligible),
+        eligible.isEmpty() ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
         PolicyUrls.people(caller),
         unchanged,
         draft.keepsWithdrawn() ? draft.draft().basedOn() : 0,
         RevertingVersionView.all(undoing),
         SentenceChangeView.all(changes),
-        review,
-        ErrorSummary.of(errors));
+        review);
   }
 
-  private static String approvers(Caller caller, List<String> left) {
+  private static String approvers(Caller caller, List<String> eligible) {
     List<String> posts =
         caller.framework().approving().stream()
             .map(caller.framework().register()::postName)
             .toList();
     return posts.isEmpty()
-        ? "Another member of the business unit must approve it" + named(left)
-        : "The " + Sentence.or(posts) + " must approve it" + named(left);
+        ? "Another member of the business unit must approve it" + named(eligible)
+        : "The " + Sentence.or(posts) + " must approve it" + named(eligible);
   }
 
-  private static String named(List<String> left) {
-    return (left.isEmpty() ? "" : ": " + Sentence.or(left))
+  private static String named(List<String> eligible) {
+    return (eligible.isEmpty() ? "" : ": " + Sentence.or(eligible))
         + ". Authors cannot approve their own changes.";
   }
 }

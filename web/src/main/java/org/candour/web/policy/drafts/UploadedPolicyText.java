@@ -69,8 +69,8 @@ record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldErr
   }
 
   /** Returns the file name for a download. */
-  static String downloadName(String what, DraftRow draft) {
-    return what + "-" + DraftRevisionToken.of(draft, draft.revision()) + ".yaml";
+  static String downloadName(String stem, DraftRow draft) {
+    return stem + "-" + DraftRevisionToken.of(draft, draft.revision()) + ".yaml";
   }
 
   /**

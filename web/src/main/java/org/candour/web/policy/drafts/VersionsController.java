@@ -12,9 +12,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
@@ -25,10 +25,10 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.PolicyPage;
 import org.candour.web.policy.PolicyReader;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +38,11 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class VersionsController extends AbstractController {
+  private static final Control<String> REASON = Control.text("reason");
+
   @Inject VersionService versionService;
   @Inject TemplateService templateService;
-  @Inject Casework casework;
+  @Inject DraftService draftService;
 
   @GET
   public Response all(@QueryParam("done") @Nullable String done) {
@@ -52,7 +54,8 @@ public class VersionsController extends AbstractController {
             caller,
             versionService.all(caller.user()),
             templateService.all(caller.user()),
-            new ComparablePolicyTexts(casework, caller).choices()));
+            new ComparablePolicyTexts(draftService, versionService, templateService, caller)
+                .choices()));
   }
 
   /** Shows any version in plain language, including one awaiting approval. */
@@ -90,8 +93,7 @@ public class VersionsController extends AbstractController {
   @Path("{version: \\d{1,6}}/withdrawal")
   @RateLimited(RateLimit.POLICY)
   public Response withdrawal(@PathParam("version") int version) {
-    Caller caller = caller();
-    return withdrawal(200, caller, version, FormData.empty(), List.of());
+    return withdrawalFlow(caller(), version).show();
   }
 
   @POST
@@ -99,35 +101,26 @@ public class VersionsController extends AbstractController {
   @RateLimited(RateLimit.POLICY)
   public Response withdraw(@PathParam("version") int version, FormData formData) {
     Caller caller = caller();
-    return OutcomePage.of(
-        versionService.execute(
-            caller.user(),
-            new PolicyVersionCommand.WithdrawVersion(version, formData.text("reason")),
-            CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(PolicyUrls.versions(caller), FlashMessage.VERSION_WITHDRAWN),
-        (status, reasons) ->
-            withdrawal(
-                status,
-                caller,
-                version,
-                formData,
-                reasons.stream()
-                    .map(r -> FieldError.of(r, r.field().filter("reason"::equals).orElse("")))
-                    .toList()));
+    PolicyVersionCommand command =
+        new PolicyVersionCommand.WithdrawVersion(version, REASON.find(formData).orElse(""));
+    return withdrawalFlow(caller, version)
+        .submit(
+            formData,
+            options -> versionService.execute(user(), command, options),
+            PolicyUrls.versions(caller),
+            FlashMessage.VERSION_WITHDRAWN);
   }
 
-  private Response withdrawal(
-      int status, Caller caller, int version, FormData formData, List<FieldError> errors) {
-    if (!caller.inBusinessUnit()) {
-      throw new NotFoundException();
-    }
+  private FormFlow withdrawalFlow(Caller caller, int version) {
+    return FormFlow.of(form -> withdrawalPage(caller, version)).controls(REASON);
+  }
+
+  private FormPage withdrawalPage(Caller caller, int version) {
+    require(caller.canEditPolicy());
     VersionView view = version(caller, version);
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "policy/drafts/withdrawal.vm",
-        PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!errors.isEmpty()),
-        VersionWithdrawalPage.of(
-            caller, view, versionService.survivingChanges(caller.user(), view), formData, errors));
+        PolicyUrls.belowVersions(caller, "Withdraw version " + version),
+        VersionWithdrawalPage.of(caller, view, versionService.survivingChanges(user(), view)));
   }
 }

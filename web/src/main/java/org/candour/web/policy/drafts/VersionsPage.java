@@ -25,7 +25,7 @@ public record VersionsPage(
     List<Link> choices,
     String oldest,
     String draft,
-    boolean inBusinessUnit) {
+    boolean canEdit) {
   /**
    * One version.
    *
@@ -49,14 +49,14 @@ public record VersionsPage(
 
   static VersionsPage of(
       Caller caller, List<VersionView> all, List<TemplateView> templates, List<Link> choices) {
-    String came = origin(caller, templates);
+    String origin = origin(caller, templates);
     return new VersionsPage(
-        all.stream().map(versionView -> row(caller, versionView, all, came)).toList(),
+        all.stream().map(versionView -> row(caller, versionView, all, origin)).toList(),
         PolicyUrls.versions(caller) + "/compare",
         choices,
         oldest(all, choices),
         PolicyUrls.draft(caller),
-        caller.inBusinessUnit());
+        caller.canEditPolicy());
   }
 
   /** Returns the oldest version or, if there is only one, the next available choice. */
@@ -80,14 +80,14 @@ public record VersionsPage(
   }
 
   private static Row row(
-      Caller caller, VersionView versionView, List<VersionView> all, String came) {
+      Caller caller, VersionView versionView, List<VersionView> all, String origin) {
     return new Row(
         versionView.version(),
         versionView.policy().isPresent() ? PolicyUrls.version(caller, versionView.version()) : "",
         versionView.status().label(),
         colour(versionView.status()),
         from(versionView),
-        versionView.proposed().map(proposed -> by(proposed, versionView)).orElse(came)
+        versionView.proposed().map(proposed -> by(proposed, versionView)).orElse(origin)
             + withdrawn(versionView)
             + madeFromWithdrawn(versionView, all),
         versionView.proposed().isPresent()
@@ -97,7 +97,7 @@ public record VersionsPage(
             ? PolicyUrls.version(caller, versionView.version()) + "/withdrawal"
             : "",
         versionView.isAhead() || versionView.status() == Status.IN_FORCE,
-        caller.inBusinessUnit() && versionView.status() == Status.IN_FORCE
+        versionView.canMigrateCases(caller)
             ? PolicyUrls.version(caller, versionView.version()) + "/cases"
             : "");
   }

@@ -18,17 +18,17 @@ import org.candour.application.policy.SetupTaskService;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.policy.VersionService;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.proof.ByteString;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
 import org.jspecify.annotations.Nullable;
 
@@ -43,26 +43,26 @@ public class SetupTasksController extends AbstractController {
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
-    return show(200, caller(), FlashMessage.textFor(done), List.of());
+    return flow(caller(), FlashMessage.textFor(done)).show();
   }
 
-  private Response show(int status, Caller caller, String done, List<FieldError> errors) {
+  private FormFlow flow(Caller caller, String banner) {
+    return FormFlow.of(form -> page(caller, banner));
+  }
+
+  private FormPage page(Caller caller, String banner) {
     String base = Urls.of("p", partnership);
     SetupProgress progress = setup.load(caller, state(caller));
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "policy/tasks.vm",
-        Page.of(caller, MenuSection.POLICY, "Finish setting up your policy")
-            .failing(!errors.isEmpty())
-            .withBanner(done),
+        Page.of(caller, MenuSection.POLICY, "Finish setting up your policy").withBanner(banner),
         new SetupTasksPage(
             base + "/policy/tasks",
             base + "/policy",
             progress.policySteps(),
             progress.launchSteps(),
             base + "/refer",
-            open(caller),
-            ErrorSummary.of(errors)));
+            open(caller)));
   }
 
   /** Leaves a choice as it is, or confirms an interpretation, which is recorded in the journal. */
@@ -70,33 +70,33 @@ public class SetupTasksController extends AbstractController {
   public Response resolve(FormData formData) {
     Caller caller = caller();
     Optional<Question> question =
-        open(caller)
-            .all()
-            .filter(otherQuestion -> formData.is("question", otherQuestion.id()))
-            .findFirst();
-    if (question.filter(otherQuestion -> !otherQuestion.rule().isEmpty()).isPresent()) {
-      return OutcomePage.of(
-          versionService.execute(
-              caller.user(),
-              new PolicyVersionCommand.ConfirmReading(question.get().rule()),
-              CommandOptionFields.options(formData)),
-          view -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
-          (status, reasons) ->
-              show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+        open(caller).all().filter(candidate -> formData.is("question", candidate.id())).findFirst();
+    String rule = question.map(Question::rule).orElse("");
+    FormFlow flow = flow(caller, "");
+    if (!rule.isEmpty()) {
+      return flow.submit(
+          formData,
+          options ->
+              versionService.execute(
+                  user(), new PolicyVersionCommand.ConfirmReading(rule), options),
+          url(),
+          FlashMessage.READING_CONFIRMED);
     }
     if (caller.closed()) {
-      return show(422, caller, "", List.of(FieldError.of(Caller.CLOSED, "")));
+      return flow.reject(formData, List.of(FieldError.of(Caller.CLOSED, "")));
     }
     question
         .map(Question::sentence)
-        .or(
-            () ->
-                Stream.of(SetupProgress.Part.values())
-                    .map(SetupProgress.Part::hash)
-                    .filter(hash -> formData.is("question", hash.hex()))
-                    .findFirst())
-        .ifPresent(hash -> setupTaskService.dismiss(caller.user(), hash));
+        .or(() -> partHash(formData.text("question")))
+        .ifPresent(hash -> setupTaskService.dismiss(user(), hash));
     return PageResponses.redirectTo(url(), FlashMessage.LEFT_AS_IS);
+  }
+
+  private static Optional<ByteString> partHash(String hex) {
+    return Stream.of(SetupProgress.Part.values())
+        .map(SetupProgress.Part::hash)
+        .filter(hash -> hash.hex().equals(hex))
+        .findFirst();
   }
 
   private String url() {

@@ -2,7 +2,6 @@ package org.candour.web.policy.tasks;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the business unit's setup checklist.
@@ -19,8 +18,7 @@ public record SetupTasksPage(
     List<SetupStep> policySteps,
     List<SetupStep> launchSteps,
     String refer,
-    OpenQuestions open,
-    ErrorSummary errors) {
+    OpenQuestions open) {
 
   public SetupTasksPage {
     policySteps = List.copyOf(policySteps);

@@ -196,12 +196,7 @@ class CalendarPagesTest {
         "calendar/closure.vm",
         CalendarUrls.below(scenes().caller(), "One"),
         ClosurePage.of(
-            closure,
-            view,
-            impact(scenes(), closure.counts(), false),
-            scenes().caller(),
-            FormData.empty(),
-            List.of()));
+            closure, view, impact(scenes(), closure.counts(), false), scenes().caller()));
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.candour.application.policy.casemigration.CaseMigrationView;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
@@ -18,7 +17,8 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,20 +34,15 @@ class CaseMigrationPageTest {
       Optional<DryRunView> trial,
       Optional<CaseMigrationView> move) {
     CaseMigrationPage.PageContext asked =
-        new CaseMigrationPage.PageContext(
-            3,
-            "/p/kent",
-            "key-of-the-form",
-            runs,
-            runs,
-            unavailableReason,
-            1,
-            Set.of("T-2"),
-            ErrorSummary.of(List.of()));
-    return TestPageRenderer.page(
-        "casemigration/moves.vm",
-        Page.of(SCENES.caller(), MenuSection.POLICY, "Version 3 and live cases"),
-        CaseMigrationPage.of(asked, trial, move));
+        new CaseMigrationPage.PageContext(3, "/p/kent", runs, runs, unavailableReason, 1);
+
+    FormPage page =
+        new FormPage(
+            "casemigration/moves.vm",
+            Page.of(SCENES.caller(), MenuSection.POLICY, "Version 3 and live cases"),
+            CaseMigrationPage.of(asked, trial, move));
+    return TestPageRenderer.html(
+        FormFlow.of(form -> page).show(TestPageRenderer.formData("cases", "T-2")));
   }
 
   private static DryRunView.ChangeView change(CaseDifference.Kind kind, int cases) {

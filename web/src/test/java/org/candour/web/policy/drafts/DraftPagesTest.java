@@ -52,6 +52,8 @@ import org.candour.web.common.Link;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftReviewer;
@@ -161,6 +163,12 @@ class DraftPagesTest {
     assertEquals("", ResubmissionDefaults.of(open, LocalDate.of(2026, 1, 15)).text("summary"));
   }
 
+  private static String page(String template, Object view, List<FieldError> errors) {
+    FormPage page =
+        new FormPage("policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
+    return TestPageRenderer.html(FormFlow.of(form -> page).reject(FormData.empty(), errors));
+  }
+
   private static String page(String template, Object view) {
     return TestPageRenderer.page(
         "policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
@@ -197,9 +205,7 @@ class DraftPagesTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
-                List.of(),
-                FormData.empty()));
+                List.of()));
     assertTrue(html.contains("2 sentences changed"), html);
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
@@ -219,9 +225,7 @@ class DraftPagesTest {
                 List.of(new DraftRow("d0", "Changes to version 1", 1, DraftRow.State.ASIDE, 4)),
                 List.of(version(Status.IN_FORCE, false), version(Status.WAITS, false)),
                 List.of(TEMPLATE),
-                List.of(),
-                List.of(),
-                FormData.empty()));
+                List.of()));
     assertTrue(html.contains("Start a draft"), html);
     assertTrue(html.contains("value=\"children\""), html);
     assertTrue(html.contains("The core, your original template"), html);
@@ -261,9 +265,9 @@ class DraftPagesTest {
             broken,
             "",
             List.of(),
-            List.of(),
-            List.of());
+            DraftTextPage.Conflict.NONE);
     String html = page("text.vm", view);
+    assertThat(html).contains("wrap=\"off\">\n");
     int line = view.frameworkErrors().get(0).line();
     assertTrue(html.contains("href=\"#line-" + line + "\""), html);
     assertTrue(html.contains("id=\"line-" + line + "\">version: none"), html);
@@ -285,8 +289,8 @@ class DraftPagesTest {
                 "name: Of Ben",
                 "",
                 List.of(),
-                MergeConflictView.all(draft(clashes), policy().text()),
-                List.of()));
+                DraftTextPage.Conflict.sameSection(
+                    MergeConflictView.all(draft(clashes), policy().text()))));
     assertTrue(html.contains("Of Ann") && html.contains("Another person changed"), html);
   }
 
@@ -303,9 +307,8 @@ class DraftPagesTest {
             "name: x",
             "",
             List.of(),
-            missingChanges,
-            List.of());
-    String html = page("text.vm", view.confirmingMissingChanges(false));
+            DraftTextPage.Conflict.missing(missingChanges, false));
+    String html = page("text.vm", view);
     assertTrue(html.contains("It meets monthly."), html);
     assertTrue(html.contains("name=\"keeps\" value=\"field\""), html);
     assertTrue(html.contains("name=\"asked\" value=\"yes\" class=\"govuk-button"), html);
@@ -341,9 +344,7 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, true),
                 false,
-                new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of(), summary),
-                FormData.empty(),
-                List.of()));
+                ProposalPage.Impact.of(CHANGES, List.of(), Optional.empty(), List.of(), summary)));
 
     org.assertj.core.api.Assertions.assertThat(html)
         .containsSubsequence(
@@ -363,9 +364,7 @@ class DraftPagesTest {
             caller(),
             version(Status.SCHEDULED, false),
             false,
-            new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of(), summary),
-            FormData.empty(),
-            List.of());
+            ProposalPage.Impact.of(CHANGES, List.of(), Optional.empty(), List.of(), summary));
     assertThat(page("proposal.vm", approved))
         .contains("No reason was given")
         .doesNotContain("Return this version");
@@ -380,14 +379,12 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, true),
                 false,
-                new ProposalPage.Impact(
+                ProposalPage.Impact.of(
                     CHANGES,
                     List.of("“Three are enough” is new."),
                     Optional.of(KEPT),
                     UNDOING,
-                    ChangeSummary.none()),
-                FormData.empty(),
-                List.of()));
+                    ChangeSummary.none())));
     assertTrue(may.contains("value=\"approve\""), may);
     assertTrue(
         may.contains("A person with the same name wrote in it. If that account is yours"), may);
@@ -401,10 +398,8 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, false),
                 true,
-                new ProposalPage.Impact(
-                    CHANGES, List.of(), Optional.empty(), List.of(), ChangeSummary.none()),
-                FormData.empty(),
-                List.of()));
+                ProposalPage.Impact.of(
+                    CHANGES, List.of(), Optional.empty(), List.of(), ChangeSummary.none())));
     assertFalse(not.contains("value=\"approve\""), not);
     assertTrue(not.contains("No one can approve this version"), not);
     assertFalse(may.contains("Nobody is left"), may);
@@ -451,10 +446,7 @@ class DraftPagesTest {
                 choices));
     assertTrue(compared.contains("The template “The core” and version 3"), compared);
     String withdrawal =
-        page(
-            "withdrawal.vm",
-            VersionWithdrawalPage.of(
-                caller(), all.get(0), List.of(KEPT), FormData.empty(), List.of()));
+        page("withdrawal.vm", VersionWithdrawalPage.of(caller(), all.get(0), List.of(KEPT)));
     assertTrue(withdrawal.contains("They will still take effect on 1 March 2026"), withdrawal);
   }
 
@@ -469,9 +461,8 @@ class DraftPagesTest {
             CHANGES,
             UNDOING,
             DraftReviewer.View.none(),
-            LondonTime.dayOf(NOW).plusDays(1),
-            FormData.empty(),
-            errors));
+            LondonTime.dayOf(NOW).plusDays(1)),
+        errors);
   }
 
   @Test
@@ -524,9 +515,7 @@ class DraftPagesTest {
                 List.of(),
                 List.of(version(Status.SCHEDULED, false)),
                 List.of(),
-                List.of(),
-                List.of(),
-                FormData.empty()));
+                List.of()));
     assertTrue(html.contains("Version 2, which this draft is based on, was withdrawn"), html);
     assertTrue(html.contains("Version 3 takes effect on 1 February 2026."), html);
     assertTrue(html.contains("This draft is based on version 1."), html);
@@ -584,8 +573,8 @@ class DraftPagesTest {
                 policy().text(),
                 "",
                 DraftTextSelector.parts(policy()),
-                List.of(),
-                word.errors()));
+                DraftTextPage.Conflict.NONE),
+            word.errors());
     assertTrue(html.contains("id=\"file-error\""), html);
     assertTrue(html.contains("<option value=\"agencies\">"), html);
   }

@@ -19,7 +19,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
 import org.candour.web.policy.tasks.SetupStep.Status;
 import org.junit.jupiter.api.DisplayName;
@@ -46,13 +45,7 @@ class OpenQuestionsTest {
             "policy/tasks.vm",
             Page.plain("Tasks"),
             new SetupTasksPage(
-                "/here",
-                "/p/a/policy",
-                fresh.policySteps(),
-                fresh.launchSteps(),
-                "/refer",
-                open,
-                ErrorSummary.of(List.of())));
+                "/here", "/p/a/policy", fresh.policySteps(), fresh.launchSteps(), "/refer", open));
     assertTrue(html.contains("name=\"at\" value=\"bodies.safeguarding-partners.quorum\""), html);
     assertTrue(html.contains("Leave it not set"), html);
     assertTrue(html.contains("You have 6 tasks left"), html);
