@@ -33,6 +33,7 @@ import org.candour.application.policy.VersionView.Status;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
+import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.WordingMismatch;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.EntryBasis;
@@ -57,6 +58,7 @@ import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftReviewer;
+import org.candour.web.policy.parts.QuestionView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -577,5 +579,45 @@ class DraftPagesTest {
             word.errors());
     assertTrue(html.contains("id=\"file-error\""), html);
     assertTrue(html.contains("<option value=\"agencies\">"), html);
+  }
+
+  @Test
+  void preselect_the_first_answer_about_a_shared_rule_and_keep_typed_text() {
+    DraftQuestion question =
+        new DraftQuestion(
+            "q1",
+            DraftQuestion.Kind.SHARED_RULE,
+            "Where?",
+            List.of(),
+            "",
+            List.of(
+                new DraftQuestion.Choice("here", "Here"),
+                new DraftQuestion.Choice("all", "Everywhere")),
+            "Why?",
+            "",
+            false);
+    DraftReviewer.View review =
+        new DraftReviewer.View(
+            ChangeSummary.none(),
+            List.of(new QuestionView(1, question, "", "", "A & B", "")),
+            0,
+            false,
+            false);
+    SubmitDraftPage view =
+        SubmitDraftPage.of(
+            caller(),
+            draft(List.of()),
+            List.of(),
+            false,
+            CHANGES,
+            List.of(),
+            review,
+            LondonTime.dayOf(NOW));
+    assertThat(page("send.vm", view))
+        .contains(
+            "name=\"question-1\" value=\"q1\"",
+            "id=\"choice-1\" name=\"choice-1\" type=\"radio\" value=\"here\" checked>",
+            "id=\"choice-1-2\" name=\"choice-1\" type=\"radio\" value=\"all\">",
+            ">A &amp; B</textarea>");
   }
 }
