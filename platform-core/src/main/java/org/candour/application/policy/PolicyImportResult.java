@@ -15,14 +15,14 @@ import org.candour.domain.rule.Reason;
  *
  * @param policy the resulting text
  * @param older whether others have changed anything since
- * @param asks whether it would revert any of those changes, and so needs confirmation
+ * @param needsConfirmation whether it would revert any of those changes, and so needs confirmation
  * @param undoes the sentences that would be reverted, in their current and resulting forms
  * @param clashes the sections changed by both sides, resolved in favour of the file
  */
 public record PolicyImportResult(
     PolicyText policy,
     boolean older,
-    boolean asks,
+    boolean needsConfirmation,
     List<ChangedSentence> undoes,
     List<MergeConflict> clashes) {
   /** The maximum number of reverted sentences reported. */
@@ -96,22 +96,15 @@ public record PolicyImportResult(
         .toList();
   }
 
-  private static String describe(ChangedSentence changedSentence) {
-    return changedSentence.chapter()
-        + ": "
-        + (changedSentence.was().isEmpty()
-            ? "a later version removed this, but your text includes it: “"
-                + changedSentence.is()
-                + "”."
-            : changedSentence.is().isEmpty()
-                ? "a later version added this, but your text does not include it: “"
-                    + changedSentence.was()
-                    + "”."
-                : "a later version says “"
-                    + changedSentence.was()
-                    + "”, but your text says “"
-                    + changedSentence.is()
-                    + "”.");
+  private static String describe(ChangedSentence change) {
+    String start = change.chapter() + ": a later version ";
+    if (change.was().isEmpty()) {
+      return start + "removed this, but your text includes it: “" + change.is() + "”.";
+    }
+    if (change.is().isEmpty()) {
+      return start + "added this, but your text does not include it: “" + change.was() + "”.";
+    }
+    return start + "says “" + change.was() + "”, but your text says “" + change.is() + "”.";
   }
 
   private static boolean same(PolicyTextService texts, PolicyText policyText, PolicyText other) {

@@ -171,7 +171,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
 
   /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
   private int propose(PolicyVersionCommand.ProposeText proposeText) {
-    if (!queries.request().caller().inBusinessUnit()) {
+    if (!queries.request().caller().canEditPolicy()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Ask the business unit to do it."));
@@ -179,7 +179,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     requireValid(proposeText.text());
     PolicyFileImporter files = new PolicyFileImporter(queries);
     PolicyImportResult older = files.merge(proposeText);
-    if (older.asks() && !proposeText.undoes()) {
+    if (older.needsConfirmation() && !proposeText.undoes()) {
       // report a date clash first, or the other version's changes would be reported as reverted
       List<Reason> taken =
           EffectiveDateCheck.of(queries.request().data().history(), proposeText.from());

@@ -33,6 +33,7 @@ import org.candour.application.policy.VersionView.Status;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
+import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.WordingMismatch;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.EntryBasis;
@@ -52,9 +53,12 @@ import org.candour.web.common.Link;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftReviewer;
+import org.candour.web.policy.parts.QuestionView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +165,12 @@ class DraftPagesTest {
     assertEquals("", ResubmissionDefaults.of(open, LocalDate.of(2026, 1, 15)).text("summary"));
   }
 
+  private static String page(String template, Object view, List<FieldError> errors) {
+    FormPage page =
+        new FormPage("policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
+    return TestPageRenderer.html(FormFlow.of(form -> page).reject(FormData.empty(), errors));
+  }
+
   private static String page(String template, Object view) {
     return TestPageRenderer.page(
         "policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
@@ -197,9 +207,7 @@ class DraftPagesTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
-                List.of(),
-                FormData.empty()));
+                List.of()));
     assertTrue(html.contains("2 sentences changed"), html);
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
@@ -219,9 +227,7 @@ class DraftPagesTest {
                 List.of(new DraftRow("d0", "Changes to version 1", 1, DraftRow.State.ASIDE, 4)),
                 List.of(version(Status.IN_FORCE, false), version(Status.WAITS, false)),
                 List.of(TEMPLATE),
-                List.of(),
-                List.of(),
-                FormData.empty()));
+                List.of()));
     assertTrue(html.contains("Start a draft"), html);
     assertTrue(html.contains("value=\"children\""), html);
     assertTrue(html.contains("The core, your original template"), html);
@@ -261,9 +267,9 @@ class DraftPagesTest {
             broken,
             "",
             List.of(),
-            List.of(),
-            List.of());
+            DraftTextPage.Conflict.NONE);
     String html = page("text.vm", view);
+    assertThat(html).contains("wrap=\"off\">\n");
     int line = view.frameworkErrors().get(0).line();
     assertTrue(html.contains("href=\"#line-" + line + "\""), html);
     assertTrue(html.contains("id=\"line-" + line + "\">version: none"), html);
@@ -285,8 +291,8 @@ class DraftPagesTest {
                 "name: Of Ben",
                 "",
                 List.of(),
-                MergeConflictView.all(draft(clashes), policy().text()),
-                List.of()));
+                DraftTextPage.Conflict.sameSection(
+                    MergeConflictView.all(draft(clashes), policy().text()))));
     assertTrue(html.contains("Of Ann") && html.contains("Another person changed"), html);
   }
 
@@ -303,9 +309,8 @@ class DraftPagesTest {
             "name: x",
             "",
             List.of(),
-            missingChanges,
-            List.of());
-    String html = page("text.vm", view.confirmingMissingChanges(false));
+            DraftTextPage.Conflict.missing(missingChanges, false));
+    String html = page("text.vm", view);
     assertTrue(html.contains("It meets monthly."), html);
     assertTrue(html.contains("name=\"keeps\" value=\"field\""), html);
     assertTrue(html.contains("name=\"asked\" value=\"yes\" class=\"govuk-button"), html);
@@ -341,9 +346,7 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, true),
                 false,
-                new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of(), summary),
-                FormData.empty(),
-                List.of()));
+                ProposalPage.Impact.of(CHANGES, List.of(), Optional.empty(), List.of(), summary)));
 
     org.assertj.core.api.Assertions.assertThat(html)
         .containsSubsequence(
@@ -363,9 +366,7 @@ class DraftPagesTest {
             caller(),
             version(Status.SCHEDULED, false),
             false,
-            new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of(), summary),
-            FormData.empty(),
-            List.of());
+            ProposalPage.Impact.of(CHANGES, List.of(), Optional.empty(), List.of(), summary));
     assertThat(page("proposal.vm", approved))
         .contains("No reason was given")
         .doesNotContain("Return this version");
@@ -380,14 +381,12 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, true),
                 false,
-                new ProposalPage.Impact(
+                ProposalPage.Impact.of(
                     CHANGES,
                     List.of("“Three are enough” is new."),
                     Optional.of(KEPT),
                     UNDOING,
-                    ChangeSummary.none()),
-                FormData.empty(),
-                List.of()));
+                    ChangeSummary.none())));
     assertTrue(may.contains("value=\"approve\""), may);
     assertTrue(
         may.contains("A person with the same name wrote in it. If that account is yours"), may);
@@ -401,10 +400,8 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, false),
                 true,
-                new ProposalPage.Impact(
-                    CHANGES, List.of(), Optional.empty(), List.of(), ChangeSummary.none()),
-                FormData.empty(),
-                List.of()));
+                ProposalPage.Impact.of(
+                    CHANGES, List.of(), Optional.empty(), List.of(), ChangeSummary.none())));
     assertFalse(not.contains("value=\"approve\""), not);
     assertTrue(not.contains("No one can approve this version"), not);
     assertFalse(may.contains("Nobody is left"), may);
@@ -451,10 +448,7 @@ class DraftPagesTest {
                 choices));
     assertTrue(compared.contains("The template “The core” and version 3"), compared);
     String withdrawal =
-        page(
-            "withdrawal.vm",
-            VersionWithdrawalPage.of(
-                caller(), all.get(0), List.of(KEPT), FormData.empty(), List.of()));
+        page("withdrawal.vm", VersionWithdrawalPage.of(caller(), all.get(0), List.of(KEPT)));
     assertTrue(withdrawal.contains("They will still take effect on 1 March 2026"), withdrawal);
   }
 
@@ -469,9 +463,8 @@ class DraftPagesTest {
             CHANGES,
             UNDOING,
             DraftReviewer.View.none(),
-            LondonTime.dayOf(NOW).plusDays(1),
-            FormData.empty(),
-            errors));
+            LondonTime.dayOf(NOW).plusDays(1)),
+        errors);
   }
 
   @Test
@@ -524,9 +517,7 @@ class DraftPagesTest {
                 List.of(),
                 List.of(version(Status.SCHEDULED, false)),
                 List.of(),
-                List.of(),
-                List.of(),
-                FormData.empty()));
+                List.of()));
     assertTrue(html.contains("Version 2, which this draft is based on, was withdrawn"), html);
     assertTrue(html.contains("Version 3 takes effect on 1 February 2026."), html);
     assertTrue(html.contains("This draft is based on version 1."), html);
@@ -584,9 +575,49 @@ class DraftPagesTest {
                 policy().text(),
                 "",
                 DraftTextSelector.parts(policy()),
-                List.of(),
-                word.errors()));
+                DraftTextPage.Conflict.NONE),
+            word.errors());
     assertTrue(html.contains("id=\"file-error\""), html);
     assertTrue(html.contains("<option value=\"agencies\">"), html);
+  }
+
+  @Test
+  void preselect_the_first_answer_about_a_shared_rule_and_keep_typed_text() {
+    DraftQuestion question =
+        new DraftQuestion(
+            "q1",
+            DraftQuestion.Kind.SHARED_RULE,
+            "Where?",
+            List.of(),
+            "",
+            List.of(
+                new DraftQuestion.Choice("here", "Here"),
+                new DraftQuestion.Choice("all", "Everywhere")),
+            "Why?",
+            "",
+            false);
+    DraftReviewer.View review =
+        new DraftReviewer.View(
+            ChangeSummary.none(),
+            List.of(new QuestionView(1, question, "", "", "A & B", "")),
+            0,
+            false,
+            false);
+    SubmitDraftPage view =
+        SubmitDraftPage.of(
+            caller(),
+            draft(List.of()),
+            List.of(),
+            false,
+            CHANGES,
+            List.of(),
+            review,
+            LondonTime.dayOf(NOW));
+    assertThat(page("send.vm", view))
+        .contains(
+            "name=\"question-1\" value=\"q1\"",
+            "id=\"choice-1\" name=\"choice-1\" type=\"radio\" value=\"here\" checked>",
+            "id=\"choice-1-2\" name=\"choice-1\" type=\"radio\" value=\"all\">",
+            ">A &amp; B</textarea>");
   }
 }
