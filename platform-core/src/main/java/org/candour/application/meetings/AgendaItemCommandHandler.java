@@ -181,27 +181,36 @@ record AgendaItemCommandHandler(
     ItemStanding item = item(decideItem.item());
     CaseRow row = work.caseOf(item);
     PartnershipData.StoredJournal ofCase = caseJournal(row);
-    Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(decideItem.votes()));
-    JournalEvent event =
-        isEndorsement(item, row, ofCase)
-            ? new DecisionEvent.EndorsementGiven(
-                item.review(), item.step(), decideItem.option(), decideItem.answers(), sitting)
-            : nextEscalationLevel(item, row, ofCase).isPresent()
-                ? new DecisionEvent.DisagreementSettled(
-                    item.review(),
-                    item.step(),
-                    decideItem.option(),
-                    decideItem.answers(),
-                    sitting,
-                    decideItem.adopts())
-                : new DecisionEvent.DecisionMade(
-                    item.review(),
-                    item.step(),
-                    decideItem.option(),
-                    decideItem.answers(),
-                    sitting,
-                    decideItem.adopts());
-    return conclude(row, ofCase, event, decideItem.option(), item);
+    return conclude(
+        row, ofCase, decisionEvent(decideItem, item, row, ofCase), decideItem.option(), item);
+  }
+
+  private JournalEvent decisionEvent(
+      AgendaCommand.DecideItem decision,
+      ItemStanding item,
+      CaseRow row,
+      PartnershipData.StoredJournal ofCase) {
+    Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(decision.votes()));
+    if (isEndorsement(item, row, ofCase)) {
+      return new DecisionEvent.EndorsementGiven(
+          item.review(), item.step(), decision.option(), decision.answers(), sitting);
+    }
+    if (nextEscalationLevel(item, row, ofCase).isPresent()) {
+      return new DecisionEvent.DisagreementSettled(
+          item.review(),
+          item.step(),
+          decision.option(),
+          decision.answers(),
+          sitting,
+          decision.adopts());
+    }
+    return new DecisionEvent.DecisionMade(
+        item.review(),
+        item.step(),
+        decision.option(),
+        decision.answers(),
+        sitting,
+        decision.adopts());
   }
 
   /** Returns whether the body endorses another party's decision rather than making its own. */
@@ -229,17 +238,17 @@ record AgendaItemCommandHandler(
     PartnershipData.StoredJournal ofCase = caseJournal(row);
     Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(disagreeOnItem.votes()));
     Map<String, Value> reason = Map.of("reason", new Value.Text(disagreeOnItem.reason()));
-    JournalEvent goesUp =
+    JournalEvent escalation =
         nextEscalationLevel(item, row, ofCase)
             .<JournalEvent>map(
-                rung ->
+                level ->
                     new DecisionEvent.DisagreementEscalated(
-                        item.review(), item.step(), rung, reason, sitting))
+                        item.review(), item.step(), level, reason, sitting))
             .orElseGet(
                 () ->
                     new DecisionEvent.DisagreementRaised(
                         item.review(), item.step(), reason, sitting));
-    return conclude(row, ofCase, goesUp, "disagreement", item);
+    return conclude(row, ofCase, escalation, "disagreement", item);
   }
 
   /**

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
@@ -57,5 +58,11 @@ public record BodyView(
 
   public Optional<RecurringDuty> duty(String id) {
     return duties.stream().filter(duty -> duty.id().equals(id)).findFirst();
+  }
+
+  /** Whether a user may withdraw the entry that records a duty as done. */
+  public static boolean canWithdraw(Caller caller, JournalEntry entry) {
+    return caller.canActForOthers()
+        || entry.metadata().by().person().equals(caller.user().person());
   }
 }

@@ -1,11 +1,13 @@
 package org.candour.application.meetings;
 
 import java.util.List;
+import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -17,20 +19,29 @@ import org.candour.engine.validation.KnownEntry;
 public record Challenge(long sequence, EventTime since, String text) {
 
   /** Returns the unanswered challenges in a case journal. */
-  public static List<Challenge> unanswered(List<JournalEntry> journal) {
-    List<KnownEntry> known = Journal.of(journal).active().toList();
+  public static List<Challenge> unanswered(List<JournalEntry> entries) {
+    Journal journal = Journal.of(entries);
     List<Long> answered =
-        known.stream()
-            .map(KnownEntry::event)
-            .filter(ChallengeAnswered.class::isInstance)
-            .map(event -> ((ChallengeAnswered) event).place())
-            .toList();
-    return known.stream()
+        journal.active(ChallengeAnswered.class).map(ChallengeAnswered::place).toList();
+    return journal
+        .active()
         .filter(
-            k -> k.event() instanceof ScrutinyNoted n && n.note() == ScrutinyNoted.Note.CHALLENGE)
-        .filter(k -> !answered.contains(k.sequence()))
-        .map(k -> new Challenge(k.sequence(), k.happened(), text(k)))
+            entry ->
+                entry.event() instanceof ScrutinyNoted noted
+                    && noted.note() == ScrutinyNoted.Note.CHALLENGE)
+        .filter(entry -> !answered.contains(entry.sequence()))
+        .map(entry -> new Challenge(entry.sequence(), entry.happened(), text(entry)))
         .toList();
+  }
+
+  /**
+   * Whether the reader may answer a challenge: the business unit, or a user with a decision to
+   * take.
+   */
+  public static boolean canAnswer(CaseView view) {
+    return view.caller().canManageCases()
+        || view.theirs().stream()
+            .anyMatch(task -> task.act() == Act.DECIDE || task.act() == Act.SETTLE_DISAGREEMENT);
   }
 
   private static String text(KnownEntry known) {

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.Command;
 import org.candour.application.common.command.CommandOptions;
@@ -14,6 +13,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
@@ -34,7 +34,8 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
    * belong to no body.
    */
   public Optional<BodyView> of(TenantUser user, String body) {
-    return queries.find(user, ReadKind.CASE, request -> routines(request).of(user.person(), body));
+    return queries.find(
+        user, ReadKind.CASE, request -> calculator(request).of(user.person(), body));
   }
 
   /**
@@ -49,7 +50,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
                 request.caller().framework().duties().values().stream()
                     .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
                     .distinct()
-                    .flatMap(body -> routines(request).of(user.person(), body).stream())
+                    .flatMap(body -> calculator(request).of(user.person(), body).stream())
                     .toList())
         .orElse(List.of());
   }
@@ -89,41 +90,43 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         user, command, duty, options, (handler, journal) -> handler.erase(journal, command));
   }
 
-  private static BiFunction<
-          MeetingCommandHandler, PartnershipData.StoredJournal, PartnershipData.StoredJournal>
-      appending(JournalEvent event) {
+  /** Changes the journal of a duty's body. */
+  @FunctionalInterface
+  private interface JournalUpdate {
+    PartnershipData.StoredJournal apply(
+        MeetingCommandHandler handler, PartnershipData.StoredJournal journal);
+  }
+
+  private static JournalUpdate appending(JournalEvent event) {
     return (handler, journal) ->
         handler.append(
             journal, handler.accept(handler.bodyFile(journal, Optional.empty()), journal, event));
   }
 
   private Outcome<BodyView> write(
-      TenantUser user,
-      Command command,
-      String duty,
-      CommandOptions options,
-      BiFunction<
-              MeetingCommandHandler, PartnershipData.StoredJournal, PartnershipData.StoredJournal>
-          update) {
+      TenantUser user, Command command, String duty, CommandOptions options, JournalUpdate update) {
     return runner.write(
         user,
         command,
         options,
         Optional.of("duty/" + duty),
-        context -> {
-          String body = body(context.caller(), duty);
-          MeetingCommandHandler handler =
-              new MeetingCommandHandler(new CaseCommandHandler(context), body);
-          PartnershipData.StoredJournal after = update.apply(handler, handler.journal());
-          RecurringDutyCalculator calculator = routines(context.request());
-          calculator.rebuildDeadlines(body, after);
-          return new CommandRunner.Written<>(
-              calculator.of(context.caller().framework(), user.person(), body, after), body);
-        },
+        context -> apply(context, duty, update),
         body -> of(user, body));
   }
 
-  private static RecurringDutyCalculator routines(RequestContext request) {
+  private static CommandRunner.Written<BodyView> apply(
+      CommandContext context, String duty, JournalUpdate update) {
+    String body = body(context.caller(), duty);
+    MeetingCommandHandler handler =
+        new MeetingCommandHandler(new CaseCommandHandler(context), body);
+    PartnershipData.StoredJournal after = update.apply(handler, handler.journal());
+    RecurringDutyCalculator calculator = calculator(context.request());
+    calculator.rebuildDeadlines(body, after);
+    return new CommandRunner.Written<>(
+        calculator.of(context.caller().framework(), context.person(), body, after), body);
+  }
+
+  private static RecurringDutyCalculator calculator(RequestContext request) {
     return new RecurringDutyCalculator(
         request.partnership(), request.tx(), request.data(), request.now());
   }

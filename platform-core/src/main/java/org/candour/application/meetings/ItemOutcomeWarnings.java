@@ -22,18 +22,18 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
 
   /** Returns the warnings by item, omitting cases that the caller cannot access. */
   Map<String, List<String>> all() {
-    Map<String, List<String>> unsure = new HashMap<>();
+    Map<String, List<String>> byItem = new HashMap<>();
     for (ItemStanding item : meeting.items()) {
       if (request.reads(item.caseId(), item.review())
           && !item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN))) {
         LoadedCase file = request.data().cases().load(item.caseId(), request.now());
         if (Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
             .isEmpty()) {
-          unsure.put(item.item(), warnings(item, file));
+          byItem.put(item.item(), warnings(item, file));
         }
       }
     }
-    return unsure;
+    return byItem;
   }
 
   private List<String> warnings(ItemStanding item, LoadedCase file) {

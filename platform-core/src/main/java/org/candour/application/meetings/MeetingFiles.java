@@ -19,7 +19,7 @@ public record MeetingFiles(RequestContext request) {
   public Optional<MeetingView> open(String body, String meeting) {
     return new MeetingViewBuilder(request)
         .of(body, meeting, journal(body))
-        .filter(MeetingView::files);
+        .filter(view -> view.permissions().canSeeFiles());
   }
 
   /** Returns the entries of the body's journal that attach files to the meeting. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.AgendaCommand;
@@ -46,37 +45,37 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.empty(),
         context -> {
-          MeetingCommandHandler handler = entries(context, body);
+          MeetingCommandHandler handler = handler(context, body);
           return toResult(
               context,
               body,
               new MeetingFollowUp(handler).afterBooking(handler.call(startsAt, mode)));
         },
-        where -> view(user, body, where));
+        meeting -> view(user, body, meeting));
   }
 
   /** Calls a meeting and lists a case's decision on its agenda, atomically. */
   public Outcome<MeetingView> call(
       TenantUser user,
-      NewMeetingCommand.CallMeeting calls,
+      NewMeetingCommand.CallMeeting booking,
       AgendaCommand.ListItem item,
       CommandOptions options) {
     return runner.write(
         user,
-        calls,
+        booking,
         options,
         Optional.of(item.reference()),
         context -> {
-          MeetingCommandHandler handler = entries(context, calls.body());
+          MeetingCommandHandler handler = handler(context, booking.body());
           MeetingCommandHandler.UpdatedMeeting called =
-              handler.call(calls.startsAt(), calls.mode());
+              handler.call(booking.startsAt(), booking.mode());
           return toResult(
               context,
-              calls.body(),
+              booking.body(),
               new MeetingFollowUp(handler)
                   .afterBooking(handler.handle(called.meeting(), called.journal(), item)));
         },
-        where -> view(user, calls.body(), where));
+        meeting -> view(user, booking.body(), meeting));
   }
 
   /** Executes a command on a meeting. */
@@ -86,45 +85,44 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
       String meeting,
       MeetingCommand command,
       CommandOptions options) {
-    return runner.write(
+    return runner.onMeeting(
         user,
+        body,
+        meeting,
         command,
         options,
-        Optional.of(body + "/" + meeting),
-        context -> {
-          MeetingCommandHandler handler = entries(context, body);
-          PartnershipData.StoredJournal journal = handler.journal();
-          if (context.isStale(command, journal.head())) {
-            throw new RollbackException(
-                toOutcome(
-                    new MeetingViewBuilder(context.request()).of(body, meeting, journal),
-                    Outcome.Changed::new));
-          }
-          return toResult(
-              context,
-              body,
-              new MeetingFollowUp(handler)
-                  .after(command, handler.handle(meeting, journal, command)));
-        },
-        where -> view(user, body, where));
+        context -> apply(context, body, meeting, command),
+        () -> view(user, body, meeting));
   }
 
-  private static MeetingCommandHandler entries(CommandContext context, String body) {
+  private static MeetingView apply(
+      CommandContext context, String body, String meeting, MeetingCommand command) {
+    MeetingCommandHandler handler = handler(context, body);
+    PartnershipData.StoredJournal journal = handler.journal();
+    if (context.isStale(command, journal.head())) {
+      throw new RollbackException(
+          new Outcome.Changed<>(requireView(context, body, meeting, journal)));
+    }
+    MeetingCommandHandler.UpdatedMeeting updated =
+        new MeetingFollowUp(handler).after(command, handler.handle(meeting, journal, command));
+    return requireView(context, body, meeting, updated.journal());
+  }
+
+  private static MeetingCommandHandler handler(CommandContext context, String body) {
     return new MeetingCommandHandler(new CaseCommandHandler(context), body);
   }
 
   private static CommandRunner.Written<MeetingView> toResult(
-      CommandContext context, String body, MeetingCommandHandler.UpdatedMeeting grown) {
-    MeetingView view =
-        new MeetingViewBuilder(context.request())
-            .of(body, grown.meeting(), grown.journal())
-            .orElseThrow(() -> RollbackException.notFound("meeting"));
-    return new CommandRunner.Written<>(view, grown.meeting());
+      CommandContext context, String body, MeetingCommandHandler.UpdatedMeeting booked) {
+    return new CommandRunner.Written<>(
+        requireView(context, body, booked.meeting(), booked.journal()), booked.meeting());
   }
 
-  private static Outcome<MeetingView> toOutcome(
-      Optional<MeetingView> view, Function<MeetingView, Outcome<MeetingView>> how) {
-    return view.map(how).orElseGet(() -> new Outcome.NotFound<>("meeting"));
+  private static MeetingView requireView(
+      CommandContext context, String body, String meeting, PartnershipData.StoredJournal journal) {
+    return new MeetingViewBuilder(context.request())
+        .of(body, meeting, journal)
+        .orElseThrow(() -> RollbackException.notFound("meeting"));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.candour.application.meetings;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,9 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
@@ -20,16 +23,10 @@ import org.candour.engine.meetings.MeetingStatus;
  * @param seats the seats of the body
  * @param maySit the people who may be marked present, with their possible seats and their agency
  * @param agenda the framework's agenda items, other than cases
- * @param cases the reference and title of each case on the agenda, by case id
- * @param itemLabels the same for each item, by item id, because a case can have several
  * @param closed the reason the meeting day is not a working day; empty if it is one
- * @param mayChange whether the viewer may reschedule or cancel the meeting
- * @param unsure the reasons an item's recorded outcome cannot be relied on, by item
- * @param files whether the viewer may see the meeting's files
  * @param expected the invitees and their responses; only the viewer's own unless they administer
  *     the body's meetings
  * @param details the venue, length and joining link, shown to invitees and administrators
- * @param canManage whether the viewer administers or scrutinises the body's meetings
  */
 public record MeetingView(
     Caller caller,
@@ -37,26 +34,93 @@ public record MeetingView(
     MeetingStatus status,
     List<Seat> seats,
     List<Candidate> maySit,
-    Map<String, CaseLabel> cases,
-    Map<String, CaseLabel> itemLabels,
+    CaseItems caseItems,
     Map<String, String> names,
     List<JournalEntry> history,
     String tag,
     List<AgendaItem> agenda,
     Optional<String> closed,
-    boolean mayChange,
-    Map<String, List<String>> unsure,
-    boolean files,
     List<Invitee> expected,
     MeetingDetails details,
-    boolean canManage) {
+    Permissions permissions) {
   public MeetingView {
     expected = List.copyOf(expected);
   }
 
+  /**
+   * What is shown about the cases on the agenda.
+   *
+   * @param byCase their labels, by case id
+   * @param byItem the same by item id, because a case can have several items
+   * @param outcomeWarnings why a recorded outcome cannot be relied on, by item id
+   */
+  public record CaseItems(
+      Map<String, CaseLabel> byCase,
+      Map<String, CaseLabel> byItem,
+      Map<String, List<String>> outcomeWarnings) {}
+
+  /**
+   * What the viewer may do.
+   *
+   * @param canManage whether they administer or scrutinise the body's meetings
+   * @param canChange whether they may reschedule or cancel the meeting
+   */
+  public record Permissions(boolean canManage, boolean canChange, boolean canSeeFiles) {}
+
+  /** Whether the viewer may record the attendance and the chair. */
+  public boolean canRecordAttendance() {
+    return permissions.canManage() && (caller.inBusinessUnit() || !caller.scrutineer());
+  }
+
+  /** Whether the viewer may change the venue, length and joining link. */
+  public boolean canSetDetails() {
+    return permissions.canManage() && !caller.scrutineer() && !caller.closed();
+  }
+
+  public boolean canDeclareForOthers() {
+    return caller.canActForOthers() && !caller.closed();
+  }
+
+  public boolean canSeePapers() {
+    return permissions.canManage() || cases().values().stream().anyMatch(CaseLabel::opens);
+  }
+
+  public boolean canSendPack() {
+    return caller.canManageMeetings() && !caller.closed() && !status.cancelled();
+  }
+
+  public boolean canSeeMinutes(Instant now) {
+    return permissions.canManage() && !status.cancelled() && hasBegun(now);
+  }
+
+  /** Returns the invitees for whom the viewer may accept or send apologies. */
+  public List<Invitee> inviteesToReplyFor(Instant now) {
+    if (caller.closed()) {
+      return List.of();
+    }
+    if (caller.canActForOthers()) {
+      return expected;
+    }
+    return isOver(now) ? List.of() : ownResponse().stream().toList();
+  }
+
+  public boolean hasBegun(Instant now) {
+    return !now.isBefore(status.startsAt().start());
+  }
+
+  /** Whether the day of the meeting has ended. */
+  public boolean isOver(Instant now) {
+    return !now.isBefore(LondonTime.endOf(status.startsAt().day()));
+  }
+
+  /** Returns the label of each case on the agenda, by case id. */
+  public Map<String, CaseLabel> cases() {
+    return caseItems.byCase();
+  }
+
   /** Returns the label of an item, which names its own step. */
   public Optional<CaseLabel> label(MeetingStatus.ItemStanding item) {
-    return Optional.ofNullable(itemLabels.get(item.item()));
+    return Optional.ofNullable(caseItems.byItem().get(item.item()));
   }
 
   /** Returns the viewer's own response, or empty if they are not invited. */
@@ -68,7 +132,7 @@ public record MeetingView(
 
   /** Returns the references of the cases on the agenda for which a person has yet to declare. */
   public List<String> undeclaredCases(PersonId person) {
-    return cases.values().stream()
+    return cases().values().stream()
         .filter(label -> label.undeclared().contains(person))
         .map(CaseLabel::reference)
         .toList();
@@ -89,7 +153,7 @@ public record MeetingView(
   public record CaseLabel(
       String reference,
       String title,
-      List<org.candour.domain.pathway.DecisionOption> options,
+      List<DecisionOption> options,
       String stepName,
       boolean opens,
       List<Challenge> challenges,

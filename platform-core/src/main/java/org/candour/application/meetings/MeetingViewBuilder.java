@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.body.Actor;
+import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.SeatResolver;
@@ -173,22 +175,18 @@ record MeetingViewBuilder(RequestContext request) {
         status,
         body.seats(),
         candidates(framework, body, status, bodyFile, names),
-        byCase,
-        labels,
+        new MeetingView.CaseItems(byCase, labels, new ItemOutcomeWarnings(request, status).all()),
         names,
         new BodyVisibility(request.person(), administers(status))
             .history(journal.entries(), entry -> isVisible(entry, status)),
         JournalWriter.tag(journal.head()).hex(),
         Engine.agenda(framework, status.body(), status.startsAt().day()),
         request.data().calendar().closed(status.startsAt().day()),
-        mayChange(status, bodyFile),
-        new ItemOutcomeWarnings(request, status).all(),
-        files,
         expected,
         expected.isEmpty() && !administers(status)
             ? MeetingDetails.NONE
             : MeetingDetails.of(status.meeting(), journal.entries()),
-        administers(status));
+        new MeetingView.Permissions(administers(status), mayChange(status, bodyFile), files));
   }
 
   /** Returns whether the engine would accept a cancellation from the caller now. */
@@ -334,7 +332,7 @@ record MeetingViewBuilder(RequestContext request) {
     List<MeetingView.Candidate> candidates = new ArrayList<>();
     SeatResolver seating =
         new SeatResolver(framework.register(), body, request.data().appointments());
-    Set<PersonId> people = new java.util.LinkedHashSet<>();
+    Set<PersonId> people = new LinkedHashSet<>();
     request.data().appointments().all().stream()
         .filter(
             a ->
@@ -381,10 +379,7 @@ record MeetingViewBuilder(RequestContext request) {
         .map(facts -> seating.of(person, "", status.startsAt().day(), facts))
         .map(SeatingResult::offers)
         .flatMap(List::stream)
-        .map(
-            o ->
-                o.seat().name()
-                    + (o.as() == org.candour.domain.body.AttendanceClass.DEPUTY ? " (deputy)" : ""))
+        .map(o -> o.seat().name() + (o.as() == AttendanceClass.DEPUTY ? " (deputy)" : ""))
         .distinct()
         .toList();
   }

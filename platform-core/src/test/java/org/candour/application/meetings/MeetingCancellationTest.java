@@ -70,7 +70,7 @@ class MeetingCancellationTest {
     MeetingView off =
         panel.casework().meetings().view(panel.user("manager"), "panel", meeting).orElseThrow();
     assertTrue(off.status().cancelled());
-    assertFalse(off.mayChange());
+    assertFalse(off.permissions().canChange());
   }
 
   @Test

@@ -1,20 +1,17 @@
 package org.candour.web.meetings;
 
+import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
-import org.candour.application.common.request.Caller;
+import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.request.ListRows.MeetingRow;
-import org.candour.application.meetings.Challenge;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -25,60 +22,46 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
-/** The form that chooses or schedules the meeting at which a body takes a review's decision. */
+/**
+ * The form that chooses or schedules the meeting at which a body takes a review's decision.
+ *
+ * @param meetings the body's meetings that are not over
+ * @param notes the warnings about each candidate date
+ */
 record AgendaForm(
     CaseView view,
-    Caller caller,
     String review,
     StepStatus step,
     Owner.OfBody owner,
     List<MeetingRow> meetings,
-    Map<LocalDate, List<String>> notes,
-    FormData formData) {
-  private static final String NEW = "new";
-  private static final String STARTS = "starts";
+    Map<LocalDate, List<String>> notes) {
+  private static final String MEETING = "meeting";
 
   /** Returns the form if a body decides the step or settles a disagreement on it. */
   static Optional<AgendaForm> of(
-      CaseView view,
-      Caller caller,
-      String review,
-      String step,
-      List<MeetingRow> meetings,
-      FormData formData) {
-    return view.assessment()
-        .review(review)
-        .flatMap(r -> r.step(step))
-        .flatMap(
-            s ->
-                meetingBody(s, view)
-                    .or(() -> s.takenBy(view.assessment().facts()))
-                    .filter(Owner.OfBody.class::isInstance)
-                    .map(Owner.OfBody.class::cast)
-                    .map(body -> of(view, caller, review, s, body, meetings, formData)));
-  }
-
-  private static AgendaForm of(
-      CaseView view,
-      Caller caller,
-      String review,
-      StepStatus step,
-      Owner.OfBody owner,
-      List<MeetingRow> meetings,
-      FormData formData) {
-    List<MeetingRow> meetingRows =
+      CaseView view, String review, String stepId, List<MeetingRow> meetings) {
+    Optional<StepStatus> step =
+        view.assessment().review(review).flatMap(status -> status.step(stepId));
+    Optional<Owner> owner =
+        step.flatMap(
+            status ->
+                meetingBody(status, view).or(() -> status.takenBy(view.assessment().facts())));
+    if (!(owner.orElse(null) instanceof Owner.OfBody body)) {
+      return Optional.empty();
+    }
+    Instant now = view.assessment().about();
+    List<MeetingRow> ahead =
         meetings.stream()
-            .filter(m -> m.body().equals(owner.body()))
-            .filter(m -> view.assessment().about().isBefore(LondonTime.endOf(m.startsAt().day())))
+            .filter(row -> row.body().equals(body.body()))
+            .filter(row -> now.isBefore(LondonTime.endOf(row.startsAt().day())))
             .toList();
-    return new AgendaForm(view, caller, review, step, owner, meetingRows, Map.of(), formData);
+    return Optional.of(new AgendaForm(view, review, step.orElseThrow(), body, ahead, Map.of()));
   }
 
   private static Optional<Owner> meetingBody(StepStatus step, CaseView view) {
@@ -89,33 +72,65 @@ record AgendaForm(
         : Optional.empty();
   }
 
-  /** Returns a copy with the warnings for the selectable dates. */
-  AgendaForm withDateNotes(Function<Set<LocalDate>, Map<LocalDate, List<String>>> proposed) {
-    Set<LocalDate> days =
-        Stream.concat(
-                meetings.stream().map(MeetingRow::startsAt),
-                DateInput.read(STARTS, formData).when().stream())
-            .map(EventTime::day)
-            .collect(Collectors.toSet());
-    return new AgendaForm(
-        view, caller, review, step, owner, meetings, proposed.apply(days), formData);
+  /** Returns the days of the scheduled meetings, and any day that was entered. */
+  Set<LocalDate> candidateDays(FormData data) {
+    return Stream.concat(
+            meetings.stream().map(MeetingRow::startsAt), MeetingControls.STARTS.find(data).stream())
+        .map(EventTime::day)
+        .collect(Collectors.toSet());
+  }
+
+  AgendaForm withDateNotes(Map<LocalDate, List<String>> byDay) {
+    return new AgendaForm(view, review, step, owner, meetings, byDay);
+  }
+
+  FormFlow flow() {
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "meetings/agenda.vm",
+                    CaseHeader.subpage(view, "Book the meeting"),
+                    page(form.data())))
+        .acceptingPastEvent()
+        .controls(
+            MeetingControls.MODE,
+            meeting(),
+            MeetingControls.STARTS.onlyIf(this::isNewMeeting),
+            MeetingControls.PLACE.onlyIf(this::isNewMeeting),
+            MeetingControls.LINK.onlyIf(this::isNewMeeting))
+        .refusals(reasons -> reasons.stream().map(AgendaForm::toFieldError).toList());
+  }
+
+  private static FieldError toFieldError(Reason reason) {
+    boolean aboutDate = reason.field().filter(Set.of("startsAt", "happened")::contains).isPresent();
+    return FieldError.of(reason, aboutDate ? MEETING : "");
+  }
+
+  /** The choice among the meetings that are already scheduled. */
+  Control<String> meeting() {
+    return Control.choice(
+            MEETING, meetings.stream().map(MeetingRow::meeting).toList(), "Select a meeting")
+        .onlyIf(data -> !isNewMeeting(data));
+  }
+
+  boolean isNewMeeting(FormData data) {
+    return meetings.isEmpty() || data.is(MEETING, "new");
   }
 
   /** Returns the warnings about a new meeting's date. */
-  MeetingDateWarnings proposed() {
-    Optional<EventTime> when =
-        isNewMeeting() ? DateInput.read(STARTS, formData).when() : Optional.empty();
-    return MeetingDateWarnings.of(when, when.map(this::notes).orElse(List.of()));
+  MeetingDateWarnings proposed(FormData data) {
+    return isNewMeeting(data)
+        ? MeetingDateWarnings.of(data, this::notesOn)
+        : MeetingDateWarnings.NONE;
   }
 
-  private List<String> notes(EventTime when) {
-    return notes.getOrDefault(when.day(), List.of());
+  private List<String> notesOn(LocalDate day) {
+    return notes.getOrDefault(day, List.of());
   }
 
-  AgendaPage page(List<FieldError> errors) {
-    String address = CaseHeader.url(caller, view.reference());
+  private AgendaPage page(FormData data) {
+    String address = CaseHeader.url(view.caller(), view.reference());
     return new AgendaPage(
-        view.reference(),
         CaseHeader.name(view),
         address + Urls.of("reviews", review, "steps", step.step().id(), "plan-meeting"),
         address,
@@ -123,30 +138,17 @@ record AgendaForm(
         owner.name(),
         step.escalationPosition().isPresent(),
         limits(step.due()),
-        meetings.stream()
-            .map(
-                m ->
-                    new AgendaPage.Meeting(
-                        m.meeting(),
-                        m.startsAt().displayText(),
-                        formData.is("meeting", m.meeting()),
-                        notes(m.startsAt())))
-            .toList(),
-        isNewMeeting(),
-        Parts.of(STARTS, formData),
-        FieldError.messageFor(STARTS, errors),
-        proposed(),
-        ChallengeView.of(
-            Challenge.unanswered(view.history()),
-            caller,
-            view.reference(),
-            ChallengeView.mayAnswer(view)),
-        formData.is("mode", "remote"),
-        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), errors),
-        FieldError.messageFor("meeting", errors),
-        CommandOptionFields.of(
-            formData, errors.stream().anyMatch(FieldError::overridable), "", errors),
-        ErrorSummary.of(errors));
+        meetings.stream().map(this::option).toList(),
+        proposed(data),
+        ChallengeView.unanswered(view),
+        MeetingDetailsFields.of(data, MeetingDetails.NONE));
+  }
+
+  private AgendaPage.Meeting option(MeetingRow row) {
+    return new AgendaPage.Meeting(
+        row.meeting(),
+        row.startsAt().displayText(),
+        String.join(" ", notesOn(row.startsAt().day())));
   }
 
   /**
@@ -159,59 +161,26 @@ record AgendaForm(
   }
 
   private static String describe(StepDeadline limit, StepDeadline soonest) {
+    boolean later = StepDeadline.SOONEST.compare(soonest, limit) < 0;
     if (limit.opens().isPresent()) {
-      boolean cutShort =
-          !soonest.target()
-              && limit.calculation().isPresent()
-              && StepDeadline.SOONEST.compare(soonest, limit) < 0;
+      boolean cutShort = later && !soonest.target() && limit.calculation().isPresent();
       return cutShort ? "Not before " + limit.opens().orElseThrow().displayText() : limit.message();
     }
-    return limit.calculation().filter(due -> limit.message().startsWith(due.date())).isPresent()
-        ? (StepDeadline.SOONEST.compare(soonest, limit) < 0
-                ? "Later deadline: "
-                : "Decision due by ")
-            + limit.message()
-        : limit.message();
-  }
-
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
-    errors.addAll(ScheduleMeetingForm.validateMode(formData));
-    if (!isNewMeeting() && meetings.stream().noneMatch(m -> formData.is("meeting", m.meeting()))) {
-      errors.add(FieldError.input("meeting", "Select a meeting"));
+    boolean startsWithDate =
+        limit.calculation().filter(due -> limit.message().startsWith(due.date())).isPresent();
+    if (!startsWithDate) {
+      return limit.message();
     }
-    if (isNewMeeting()) {
-      errors.addAll(ScheduleMeetingForm.validateStart(formData));
-      errors.addAll(MeetingDetailsFields.validate(formData));
-    }
-    return errors;
-  }
-
-  static FieldError errors(Reason reason) {
-    boolean when =
-        reason.field().filter(f -> f.equals("startsAt") || f.equals("happened")).isPresent();
-    return FieldError.of(reason, when ? "meeting" : "");
-  }
-
-  /** Whether a new meeting is to be scheduled. */
-  boolean isNewMeeting() {
-    return meetings.isEmpty() || formData.is("meeting", NEW);
+    return (later ? "Later deadline: " : "Decision due by ") + limit.message();
   }
 
   String body() {
     return owner.body();
   }
 
-  String meeting() {
-    return formData.text("meeting");
-  }
-
-  EventTime startsAt() {
-    return DateInput.read(STARTS, formData).when().orElseThrow();
-  }
-
-  MeetingMode mode() {
-    return formData.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
+  NewMeetingCommand.CallMeeting booking(FormData data) {
+    return new NewMeetingCommand.CallMeeting(
+        body(), MeetingControls.STARTS.get(data), MeetingControls.mode(data));
   }
 
   AgendaCommand.ListItem item() {

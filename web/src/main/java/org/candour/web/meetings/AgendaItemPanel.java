@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.framework.Constitution;
@@ -22,97 +23,120 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Question.Pick;
 
 /**
- * One agenda item, with its quorum as text and as a seat diagram.
+ * One case on a meeting's agenda.
  *
- * @param look the quorum style: met, short or silent
- * @param underWay whether the item is undecided at a meeting that has started with attendees
- * @param withheld whether the user may not yet know if it has been decided
- * @param mustDeclare whether the user has yet to declare their interests in the case
+ * @param chair the framework's rule on who chairs it
  * @param underChair any objections to deciding under the current chair
- * @param concluded the outcome; empty while the item is open
- * @param caveats the reasons why the outcome cannot be treated as final
- * @param rule the quorum rule; empty if the framework sets none
- * @param hasAccess whether the user has access to the whole case and not only this item
- * @param invited the people invited to this item
- * @param mayBeInvited the people who can be invited
  * @param challenges the scrutineer's unanswered challenges in the case
  */
 public record AgendaItemPanel(
     String id,
-    String caseTitle,
-    String caseHref,
     String step,
-    String look,
-    boolean underWay,
-    String headline,
-    List<String> sentences,
-    List<SeatBox> needs,
-    List<SeatBox> seats,
-    List<String> notCounted,
+    CaseLink inCase,
+    Quorum quorum,
     String chair,
     List<ReasonView> underChair,
-    String voting,
-    String rule,
-    String cites,
-    boolean withheld,
-    boolean mustDeclare,
-    String concluded,
-    List<String> caveats,
-    String decide,
-    String report,
-    boolean open,
-    List<Pick> present,
-    List<String> withdrawn,
-    boolean hasAccess,
-    List<Pick> invited,
-    List<Pick> mayBeInvited,
+    Decision decision,
+    Participants people,
     List<ChallengeView> challenges) {
 
-  static AgendaItemPanel of(
-      ItemStanding item, MeetingView view, Caller caller, String address, Instant now) {
-    QuorumVerdict quorum = item.quorum();
+  /**
+   * The item's case.
+   *
+   * @param hasAccess whether the user has access to the whole case and not only this item
+   * @param mustDeclare whether the user has yet to declare their interests in it
+   */
+  public record CaseLink(String title, String href, boolean hasAccess, boolean mustDeclare) {}
+
+  /**
+   * The quorum, as text and as a seat diagram.
+   *
+   * @param look the style: met, short or silent
+   * @param underWay whether the item is undecided at a meeting that has started with attendees
+   * @param rule the quorum rule; empty if the framework sets none
+   */
+  public record Quorum(
+      String look,
+      boolean underWay,
+      String headline,
+      List<String> sentences,
+      List<SeatBox> needs,
+      List<SeatBox> seats,
+      List<String> notCounted,
+      String rule,
+      String cites) {}
+
+  /**
+   * The state of the decision.
+   *
+   * @param withheld whether the user may not yet know if it has been made
+   * @param outcome empty while the item is open
+   * @param caveats the reasons why the outcome cannot be treated as final
+   * @param href where it is recorded; empty if the step has no options
+   * @param possible whether the quorum and the chair allow it
+   */
+  public record Decision(
+      boolean withheld, String outcome, List<String> caveats, String href, boolean possible) {}
+
+  /** Who takes part in the item, who withdrew from it, and its guests. */
+  public record Participants(
+      List<Pick> present, List<String> withdrawn, List<Pick> invited, List<Pick> mayBeInvited) {}
+
+  static AgendaItemPanel of(ItemStanding item, MeetingView view, Instant now) {
+    Caller caller = view.caller();
     Optional<MeetingView.CaseLabel> label = view.label(item);
     String reference = label.map(MeetingView.CaseLabel::reference).orElse("");
-    Optional<Constitution> constitution =
-        Optional.ofNullable(view.framework().bodies().get(view.status().body()));
-    Optional<Rule> rule = constitution.flatMap(Constitution::quorumRule);
-    String here = address + Urls.of("items", item.item());
+    CaseLink inCase =
+        new CaseLink(
+            label.map(MeetingView.CaseLabel::title).orElse(""),
+            CaseHeader.url(caller, reference),
+            label.map(MeetingView.CaseLabel::opens).orElse(false),
+            view.undeclaredCases(caller.user().person()).contains(reference));
+    List<Challenge> challenges = label.map(MeetingView.CaseLabel::challenges).orElse(List.of());
     return new AgendaItemPanel(
         item.item(),
-        label.map(MeetingView.CaseLabel::title).orElse(""),
-        CaseHeader.url(caller, reference),
         label.map(MeetingView.CaseLabel::stepName).orElse(item.step()),
-        isUnderWay(view, item, now) ? look(quorum) : "silent",
-        isUnderWay(view, item, now),
-        SentenceSplitter.first(quorum.message()),
-        SentenceSplitter.rest(quorum.message()),
-        SeatBox.needs(item),
-        SeatBox.of(item, view),
-        quorum.notCounted().stream().map(n -> notCounted(n, view)).toList(),
+        inCase,
+        quorum(item, view, now),
         item.chair(),
         ReasonView.of(item.underChair().stream().toList()),
-        constitution.map(c -> c.voting().displayText()).orElse(""),
-        rule.map(r -> r.id().value()).orElse(""),
-        rule.map(r -> r.cites().displayText()).orElse(""),
-        isWithheld(item),
-        view.undeclaredCases(caller.user().person()).contains(reference),
-        item.concluded().filter(o -> !isWithheld(item)).map(o -> outcome(o, label)).orElse(""),
-        view.unsure().getOrDefault(item.item(), List.of()),
-        label.filter(l -> l.options().isEmpty()).isPresent() ? "" : here,
-        here + "?basis=report",
-        quorum.allows() && item.underChair().filter(AgendaItemPanel::refuses).isEmpty(),
-        present(item, view),
-        aside(item, view),
-        label.map(MeetingView.CaseLabel::opens).orElse(false),
-        invited(item, view, true),
-        invited(item, view, false),
-        label
-            .map(l -> ChallengeView.of(l.challenges(), caller, reference, caller.inBusinessUnit()))
-            .orElse(List.of()));
+        decision(item, view),
+        new Participants(
+            present(item, view),
+            withdrawn(item, view),
+            invited(item, view, true),
+            invited(item, view, false)),
+        ChallengeView.of(challenges, caller, reference, caller.canManageCases()));
   }
 
-  private static boolean isWithheld(ItemStanding item) {
-    return item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN));
+  private static Quorum quorum(ItemStanding item, MeetingView view, Instant now) {
+    QuorumVerdict verdict = item.quorum();
+    boolean underWay = isUnderWay(view, item, now);
+    Optional<Rule> quorumRule =
+        Optional.ofNullable(view.framework().bodies().get(view.status().body()))
+            .flatMap(Constitution::quorumRule);
+    return new Quorum(
+        underWay ? look(verdict) : "silent",
+        underWay,
+        SentenceSplitter.first(verdict.message()),
+        SentenceSplitter.rest(verdict.message()),
+        SeatBox.needs(item),
+        SeatBox.of(item, view),
+        verdict.notCounted().stream().map(attendee -> notCounted(attendee, view)).toList(),
+        quorumRule.map(rule -> rule.id().value()).orElse(""),
+        quorumRule.map(rule -> rule.cites().displayText()).orElse(""));
+  }
+
+  private static Decision decision(ItemStanding item, MeetingView view) {
+    Optional<MeetingView.CaseLabel> label = view.label(item);
+    boolean withheld = item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN));
+    boolean noOptions = label.isPresent() && label.get().options().isEmpty();
+    return new Decision(
+        withheld,
+        withheld ? "" : item.concluded().map(option -> outcome(option, label)).orElse(""),
+        view.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()),
+        noOptions ? "" : MeetingPage.address(view) + Urls.of("items", item.item()),
+        item.quorum().allows() && item.underChair().filter(AgendaItemPanel::refuses).isEmpty());
   }
 
   /** Until then the quorum cannot be judged, so it is not shown as a failure. */
@@ -120,13 +144,13 @@ public record AgendaItemPanel(
     MeetingStatus meeting = view.status();
     return !meeting.cancelled()
         && meeting.attended()
-        && !now.isBefore(meeting.startsAt().start())
+        && view.hasBegun(now)
         && item.concluded().isEmpty();
   }
 
-  private static List<Pick> invited(ItemStanding item, MeetingView view, boolean are) {
+  private static List<Pick> invited(ItemStanding item, MeetingView view, boolean isInvited) {
     return view.maySit().stream()
-        .filter(c -> item.invited().contains(new PersonId(c.person())) == are)
+        .filter(c -> item.invited().contains(new PersonId(c.person())) == isInvited)
         .map(c -> new Pick(c.person(), c.name(), false))
         .toList();
   }
@@ -144,8 +168,8 @@ public record AgendaItemPanel(
   }
 
   private static String notCounted(UncountedAttendee uncountedAttendee, MeetingView view) {
-    String id = uncountedAttendee.attendee().person().value();
-    return view.names().getOrDefault(id, uncountedAttendee.attendee().shownAs())
+    Attendee attendee = uncountedAttendee.attendee();
+    return PersonNames.nameOf(view.names(), attendee.person(), attendee.shownAs())
         + " "
         + uncountedAttendee.why()
         + ".";
@@ -175,7 +199,7 @@ public record AgendaItemPanel(
         .toList();
   }
 
-  private static List<String> aside(ItemStanding item, MeetingView view) {
+  private static List<String> withdrawn(ItemStanding item, MeetingView view) {
     return view.status().present().stream()
         .map(Attendee::person)
         .distinct()

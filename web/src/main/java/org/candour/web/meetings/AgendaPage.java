@@ -1,9 +1,6 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.Question.Parts;
 
 /**
  * View model of the form that sets the meeting for a decision.
@@ -13,7 +10,6 @@ import org.candour.web.common.form.Question.Parts;
  * @param limits the deadlines for the decision and how they were calculated
  */
 public record AgendaPage(
-    String reference,
     String caseTitle,
     String action,
     String back,
@@ -22,20 +18,13 @@ public record AgendaPage(
     boolean settles,
     List<String> limits,
     List<Meeting> meetings,
-    boolean called,
-    Parts starts,
-    String startsError,
     MeetingDateWarnings proposed,
     List<ChallengeView> challenges,
-    boolean remote,
-    MeetingDetailsFields details,
-    String meetingError,
-    CommandOptionFields commandOptions,
-    ErrorSummary errors) {
+    MeetingDetailsFields details) {
   /**
    * A meeting that is already scheduled.
    *
    * @param notes warnings about its date for this decision
    */
-  public record Meeting(String value, String label, boolean picked, List<String> notes) {}
+  public record Meeting(String value, String label, String notes) {}
 }

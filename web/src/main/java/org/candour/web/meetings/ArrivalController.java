@@ -10,20 +10,17 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Withdraws an arrival recorded by mistake, after showing the decisions that depend on it. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")
@@ -41,53 +38,44 @@ public class ArrivalController extends AbstractController {
   @PathParam("place")
   long sequence;
 
+  /**
+   * View model of the confirmation.
+   *
+   * @param decided the cases with a decision that depends on the attendance
+   */
+  public record View(
+      String meeting, MeetingArrivals.Row arrival, List<String> decided, String back) {}
+
   @GET
   public Response check() {
-    return show(200, open(), List.of());
+    return flow().show();
   }
 
   @POST
-  public Response withdraw(FormData formData) {
-    List<FieldError> errors = CommandOptionFields.validate(formData);
-    if (!errors.isEmpty()) {
-      return show(422, open(), errors);
-    }
-    if (!CommandOptionFields.hasVersionTag(formData)) {
-      return show(428, open(), List.of(CommandOptionFields.missingVersionError()));
-    }
+  public Response withdraw(FormData data) {
     MeetingCommand command = new AttendanceCommand.CorrectAttendance(sequence);
-    return OutcomePage.of(
-        meetingService.execute(
-            user(), body, meeting, command, CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(
-                MeetingPage.address(view.caller(), body, meeting), FlashMessage.WITHDRAWN),
-        (status, reasons) ->
-            show(status, open(), reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+    return flow()
+        .reloading(this::flow)
+        .submit(
+            data,
+            options -> meetingService.execute(user(), body, meeting, command, options),
+            view -> PageResponses.redirectTo(MeetingPage.address(view), FlashMessage.WITHDRAWN));
   }
 
-  private Response show(int status, MeetingView view, List<FieldError> errors) {
-    Caller caller = view.caller();
-    String address = MeetingPage.address(caller, body, meeting);
+  private FormFlow flow() {
+    MeetingView view = openMeeting(body, meeting);
+    return FormFlow.of(form -> page(view))
+        .controls(CommandOptionFields.OVERRIDE_REASON)
+        .requiredVersion(view.tag());
+  }
+
+  private FormPage page(MeetingView view) {
+    String address = MeetingPage.address(view);
     MeetingArrivals arrivals = new MeetingArrivals(view, address);
     MeetingArrivals.Row arrival = arrivals.find(sequence).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "meetings/withdraw.vm",
-        MeetingPage.subpage(caller, view, "Withdraw an arrival").failing(!errors.isEmpty()),
-        new ArrivalPage(
-            view.status().bodyName() + ", " + view.status().startsAt().displayText(),
-            arrival.name(),
-            arrival.message(),
-            arrivals.decidedCases(),
-            arrival.href(),
-            address,
-            view.tag(),
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
-  }
-
-  private MeetingView open() {
-    return openMeeting(body, meeting);
+        MeetingPage.subpage(view.caller(), view, "Withdraw an arrival"),
+        new View(MeetingPage.title(view), arrival, arrivals.decidedCases(), address));
   }
 }

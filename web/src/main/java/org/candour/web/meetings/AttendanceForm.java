@@ -12,7 +12,6 @@ import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -61,23 +60,22 @@ record AttendanceForm(MeetingView view, FormData formData) {
     String control = WHERE + candidate.person();
     String where = formData.text(control);
     String as = formData.text(AS + candidate.person());
-    boolean place = where.isEmpty() || PLACES.contains(where);
-    boolean known =
-        as.isEmpty() || Stream.of(AttendanceClass.values()).anyMatch(c -> c.name().equals(as));
-    return place && known
-        ? Stream.empty()
-        : Stream.of(
-            FieldError.input(
-                control,
-                place
-                    ? "Select how " + candidate.name() + " is attending"
-                    : "Select whether " + candidate.name() + " is in the room, online or absent"));
+    if (!where.isEmpty() && !PLACES.contains(where)) {
+      return Stream.of(
+          FieldError.input(
+              control, "Select whether " + candidate.name() + " is in the room, online or absent"));
+    }
+    if (!as.isEmpty() && attendanceClass(as).isEmpty()) {
+      return Stream.of(
+          FieldError.input(control, "Select how " + candidate.name() + " is attending"));
+    }
+    return Stream.empty();
   }
 
   private AttendanceCommand.Arrive arrival(PersonId person, String where, Candidate candidate) {
     return new AttendanceCommand.Arrive(
         person,
-        attendanceClass(formData.text(AS + candidate.person()), candidate),
+        attendanceClass(formData.text(AS + candidate.person())).orElse(defaultClass(candidate)),
         mode(where),
         Optional.empty());
   }
@@ -95,11 +93,10 @@ record AttendanceForm(MeetingView view, FormData formData) {
     return where.equals("online") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
   }
 
-  private static AttendanceClass attendanceClass(String sent, Candidate candidate) {
+  private static Optional<AttendanceClass> attendanceClass(String code) {
     return Stream.of(AttendanceClass.values())
-        .filter(c -> c.name().equals(sent))
-        .findFirst()
-        .orElse(defaultClass(candidate));
+        .filter(value -> value.name().equals(code))
+        .findFirst();
   }
 
   /**
@@ -125,12 +122,7 @@ record AttendanceForm(MeetingView view, FormData formData) {
    */
   CommandOptions options() {
     return formData.is("basis", "report")
-        ? new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(view.status().startsAt()),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty())
+        ? CommandOptions.now().reportedAt(view.status().startsAt())
         : CommandOptions.now();
   }
 }

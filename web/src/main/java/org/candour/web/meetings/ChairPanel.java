@@ -7,7 +7,7 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 
 /**
@@ -16,15 +16,13 @@ import org.candour.web.common.form.FormData;
  * @param current the name of the current chair; empty if there is none
  * @param sentences the framework's rule on chairing, for each item where it differs
  */
-public record ChairPanel(
-    String current, List<String> sentences, List<Choice> people, String error) {
-  /** The field that selects the chair. */
-  static final String FIELD = "chair";
+public record ChairPanel(String current, List<String> sentences, List<Choice> people) {
+  static final Control<PersonId> CHAIR = MeetingControls.person("chair", "Select the chair");
 
   /** An attendee and the items that they may chair. */
   public record Choice(String id, String name, String hint, boolean picked) {}
 
-  static ChairPanel of(MeetingView view, FormData formData, List<FieldError> errors) {
+  static ChairPanel of(MeetingView view, FormData formData) {
     return new ChairPanel(
         view.status().chair().map(person -> name(view, person)).orElse(""),
         sentences(view),
@@ -32,8 +30,7 @@ public record ChairPanel(
             .map(Attendee::person)
             .distinct()
             .map(person -> choice(view, person, formData))
-            .toList(),
-        FieldError.messageFor(FIELD, errors));
+            .toList());
   }
 
   private static List<String> sentences(MeetingView view) {
@@ -46,24 +43,24 @@ public record ChairPanel(
 
   private static Choice choice(MeetingView view, PersonId person, FormData formData) {
     boolean picked =
-        formData.text(FIELD).isEmpty()
+        formData.text(CHAIR.name()).isEmpty()
             ? view.status().chair().filter(person::equals).isPresent()
-            : formData.is(FIELD, person.value());
-    return new Choice(person.value(), name(view, person), may(view, person), picked);
+            : formData.is(CHAIR.name(), person.value());
+    return new Choice(person.value(), name(view, person), eligibility(view, person), picked);
   }
 
-  private static String may(MeetingView view, PersonId person) {
+  private static String eligibility(MeetingView view, PersonId person) {
     if (!view.undeclaredCases(person).isEmpty()) {
       return "Must declare any interests first";
     }
     List<ItemStanding> all = view.status().items();
-    List<ItemStanding> may = all.stream().filter(i -> i.mayChair().contains(person)).toList();
-    if (may.isEmpty()) {
+    List<ItemStanding> eligible = all.stream().filter(i -> i.mayChair().contains(person)).toList();
+    if (eligible.isEmpty()) {
       return all.isEmpty() ? "" : "Cannot chair any item on this agenda";
     }
-    return may.size() == all.size()
+    return eligible.size() == all.size()
         ? "Can chair every item on this agenda"
-        : may.stream()
+        : eligible.stream()
             .map(i -> title(view, i))
             .collect(Collectors.joining(", ", "Can chair: ", ""));
   }

@@ -5,7 +5,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.Challenge;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.Offer.Act;
 import org.candour.web.cases.CaseHeader;
 
 /**
@@ -20,12 +19,16 @@ public record ChallengeView(String since, String text, String href, boolean answ
    * Whether the user may answer a challenge: the business unit, or a user with a decision to take.
    */
   public static boolean mayAnswer(CaseView view) {
-    return view.caller().inBusinessUnit()
-        || view.theirs().stream()
-            .anyMatch(
-                assignedTask ->
-                    assignedTask.act() == Act.DECIDE
-                        || assignedTask.act() == Act.SETTLE_DISAGREEMENT);
+    return Challenge.canAnswer(view);
+  }
+
+  /** Returns the unanswered challenges of a case. */
+  public static List<ChallengeView> unanswered(CaseView view) {
+    return of(
+        Challenge.unanswered(view.history()),
+        view.caller(),
+        view.reference(),
+        Challenge.canAnswer(view));
   }
 
   /** Maps the challenges of a case. */

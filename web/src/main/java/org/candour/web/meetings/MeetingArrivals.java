@@ -8,6 +8,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.common.Urls;
 
@@ -37,10 +38,10 @@ record MeetingArrivals(MeetingView view, String address) {
   }
 
   private Row row(JournalEntry entry, Arrived arrived) {
-    String id = arrived.person().value();
+
     return new Row(
         entry.sequence(),
-        view.names().getOrDefault(id, id),
+        PersonNames.nameOf(view.names(), arrived.person()),
         MeetingPageFactory.label(arrived.as())
             + ", arrived "
             + entry.metadata().happened().displayText(),

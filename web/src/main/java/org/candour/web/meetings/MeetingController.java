@@ -14,14 +14,13 @@ import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import org.candour.application.Casework;
+import java.util.function.BiFunction;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.request.Caller;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.BusinessService;
@@ -31,6 +30,7 @@ import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
@@ -38,10 +38,10 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ public class MeetingController extends AbstractController {
   @Inject MeetingService meetingService;
   @Inject BusinessService businessService;
   @Inject MailService mailService;
-  @Inject Casework casework;
+
   @Inject PageClock clock;
   @Inject PackService packs;
   @Inject EmailAvailability email;
@@ -66,12 +66,7 @@ public class MeetingController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    MeetingView view = open();
-    Caller caller = view.caller();
-    return PageResponses.show(
-        "meetings/meeting.vm",
-        MeetingPage.layout(caller, view).withBanner(FlashMessage.textFor(done)),
-        page(view, FormData.empty(), List.of()));
+    return FormFlow.of(form -> page(form.data(), FlashMessage.textFor(done))).show();
   }
 
   /**
@@ -81,9 +76,9 @@ public class MeetingController extends AbstractController {
   @GET
   @Path("{form: attendance|chair|interest|invite|end-invitation|coming|link}")
   public Response form(@Context UriInfo asked) {
-    Caller caller = open().caller();
+
     return Response.seeOther(
-            UriBuilder.fromPath(url(caller))
+            UriBuilder.fromPath(MeetingPage.address(open()))
                 .replaceQuery(asked.getRequestUri().getRawQuery())
                 .build())
         .build();
@@ -95,195 +90,208 @@ public class MeetingController extends AbstractController {
    */
   @POST
   @Path("attendance")
-  public Response attendance(FormData formData) {
-    MeetingView view = open();
-    Caller caller = view.caller();
-    AttendanceForm attendance = new AttendanceForm(view, formData);
-    CommandOptions options = attendance.options();
-    List<FieldError> errors = new ArrayList<>(attendance.validate());
-    if (!errors.isEmpty()) {
-      return showErrors(422, formData, errors);
-    }
+  public Response attendance(FormData data) {
+    AttendanceForm attendance = new AttendanceForm(open(), data);
+    return flow()
+        .check(sent -> attendance.validate())
+        .ifValid(data, () -> saveAttendance(attendance));
+  }
+
+  private Response saveAttendance(AttendanceForm attendance) {
+    List<FieldError> errors = new ArrayList<>();
     for (AttendanceForm.Change change : attendance.changes()) {
-      OutcomePage.refusalReasons(
-              meetingService.execute(caller.user(), body, meeting, change.command(), options))
-          .forEach(r -> errors.add(FieldError.of(r, change.control())));
+      Outcome<MeetingView> outcome = execute(change.command(), attendance.options());
+      if (outcome instanceof Outcome.Refused<MeetingView> refused) {
+        errors.addAll(errorsAt(change.control(), refused.reasons()));
+      } else {
+        require(outcome instanceof Outcome.Done<MeetingView>);
+      }
     }
     return errors.isEmpty()
-        ? PageResponses.redirectTo(url(caller), FlashMessage.ATTENDANCE)
-        : showErrors(422, formData, errors);
+        ? redirect(attendance.view(), FlashMessage.ATTENDANCE)
+        : flow().reject(attendance.formData(), errors);
   }
 
   /** Records that an attendee takes the chair. */
   @POST
   @Path("chair")
-  public Response chair(FormData formData) {
-    Optional<PersonId> person = formData.person(ChairPanel.FIELD);
-    if (person.isEmpty()) {
-      return showErrors(
-          422, formData, List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
-    }
-    MeetingView view = open();
-    MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
-    CommandOptions options = new AttendanceForm(view, formData).options();
-    return record(formData, command, options, FlashMessage.CHAIR, ChairPanel.FIELD);
+  public Response chair(FormData data) {
+    return flowWithRefusalsAt(ChairPanel.CHAIR.name())
+        .controls(ChairPanel.CHAIR)
+        .submit(
+            data,
+            options ->
+                execute(
+                    new AttendanceCommand.TakeChair(ChairPanel.CHAIR.get(data)),
+                    new AttendanceForm(open(), data).options()),
+            view -> redirect(view, FlashMessage.CHAIR));
   }
 
   @POST
   @Path("interest")
-  public Response interest(FormData formData) {
-    String item = formData.text("item");
-    String control = "person-" + item;
-    Optional<PersonId> person = formData.person("person");
-    if (person.isEmpty()) {
-      return showErrors(
-          422,
-          formData,
-          List.of(FieldError.input(control, "Select the person who has an interest")));
-    }
-    MeetingCommand command = new AgendaCommand.DeclareInterest(item, person.get());
-    return record(formData, command, CommandOptions.now(), FlashMessage.INTEREST, control);
+  public Response interest(FormData data) {
+    String item = data.text("item");
+    return personFlow("person-" + item, "Select the person who has an interest")
+        .submit(
+            data,
+            options -> executeNow(new AgendaCommand.DeclareInterest(item, person(data))),
+            view -> redirect(view, FlashMessage.INTEREST));
   }
 
   /** Records an expected attendee's reply to the invitation. */
   @POST
   @Path("coming")
-  public Response coming(FormData formData) {
-    List<FieldError> errors = RsvpPanel.validate(formData);
-    return errors.isEmpty()
-        ? record(
-            formData,
-            RsvpPanel.replyCommand(formData),
-            CommandOptions.now(),
-            FlashMessage.INVITATION_ANSWERED,
-            RsvpPanel.COMES)
-        : showErrors(422, formData, errors);
+  public Response coming(FormData data) {
+    return flowWithRefusalsAt(RsvpPanel.COMES.name())
+        .controls(RsvpPanel.PERSON, RsvpPanel.COMES)
+        .submit(
+            data,
+            options -> executeNow(RsvpPanel.replyCommand(data)),
+            view -> redirect(view, FlashMessage.INVITATION_ANSWERED));
   }
 
   /** Sets the venue, length and joining link. */
   @POST
   @Path("link")
-  public Response link(FormData formData) {
-    List<FieldError> errors = MeetingDetailsFields.validate(formData);
-    if (!errors.isEmpty()) {
-      return showErrors(422, formData, errors);
-    }
-    MeetingCommand command =
-        MeetingDetailsFields.command(MeetingDetailsFields.read(formData, open().details()));
-    return record(
-        formData, command, CommandOptions.now(), FlashMessage.LINKED, MeetingDetailsFields.LINK);
+  public Response link(FormData data) {
+    return flowWithRefusalsAt(MeetingControls.LINK.name())
+        .controls(MeetingControls.PLACE, MeetingControls.LINK)
+        .submit(
+            data,
+            options ->
+                executeNow(
+                    MeetingDetailsFields.command(
+                        MeetingDetailsFields.read(data, open().details()))),
+            view -> redirect(view, FlashMessage.LINKED));
   }
 
   /** Invites a person to one item. */
   @POST
   @Path("invite")
-  public Response invite(FormData formData) {
-    return changeInvitation(
-        formData, person -> new AgendaCommand.Invite(formData.text("item"), person));
+  public Response invite(FormData data) {
+    return changeInvitation(data, AgendaCommand.Invite::new);
   }
 
   /** Ends a person's invitation to an item. */
   @POST
   @Path("end-invitation")
-  public Response endInvitation(FormData formData) {
-    return changeInvitation(
-        formData, person -> new AgendaCommand.EndInvitation(formData.text("item"), person));
+  public Response endInvitation(FormData data) {
+    return changeInvitation(data, AgendaCommand.EndInvitation::new);
   }
 
-  private Response changeInvitation(FormData formData, Function<PersonId, MeetingCommand> command) {
-    String control = "guest-" + formData.text("item");
-    Optional<PersonId> person = formData.person("person");
-    if (person.isEmpty()) {
-      return showErrors(
-          422, formData, List.of(FieldError.input(control, "Select a person to invite")));
-    }
-    return record(
-        formData, command.apply(person.get()), CommandOptions.now(), FlashMessage.INVITED, control);
+  private Response changeInvitation(
+      FormData data, BiFunction<String, PersonId, MeetingCommand> command) {
+    String item = data.text("item");
+    return personFlow("guest-" + item, "Select a person to invite")
+        .submit(
+            data,
+            options -> executeNow(command.apply(item, person(data))),
+            view -> redirect(view, FlashMessage.INVITED));
   }
 
-  /** Executes the command, showing any refusal at the given control. */
-  private Response record(
-      FormData formData,
-      MeetingCommand command,
-      CommandOptions options,
-      FlashMessage message,
-      String control) {
-    return OutcomePage.of(
-        meetingService.execute(user(), body, meeting, command, options),
-        after -> PageResponses.redirectTo(url(after.caller()), message),
-        (status, reasons) ->
-            showErrors(
-                status, formData, reasons.stream().map(r -> FieldError.of(r, control)).toList()));
-  }
-
-  /** Shows the form that reschedules or cancels the meeting. */
   @GET
-  @Path("{change: move|call-off}")
-  public Response showChangeForm(@PathParam("change") String change) {
-    return showChangeForm(200, MeetingChangeForm.Kind.of(change), FormData.empty(), List.of());
+  @Path("move")
+  public Response rescheduleForm() {
+    return changeForm().reschedule(MeetingDateWarnings.NONE).show();
   }
 
-  /** Reschedules or cancels the meeting. Warnings about a new date are shown first. */
+  /** Reschedules the meeting. Warnings about the new date are shown first. */
   @POST
-  @Path("{change: move|call-off}")
+  @Path("move")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response change(@PathParam("change") String change, FormData formData) {
-    MeetingChangeForm.Kind kind = MeetingChangeForm.Kind.of(change);
-    MeetingChangeForm meetingChangeForm = new MeetingChangeForm(kind, open(), formData);
-    List<FieldError> errors = meetingChangeForm.validate();
-    if (!errors.isEmpty() || meetingChangeForm.needsConfirmation(casework)) {
-      return showChangeForm(errors.isEmpty() ? 200 : 422, kind, formData, errors);
+  public Response reschedule(FormData data) {
+    MeetingDateWarnings warnings =
+        MeetingDateWarnings.of(
+            data, day -> meetingService.dateWarnings(user(), body, meeting, day));
+    FormFlow flow = changeForm().reschedule(warnings);
+    if (warnings.needsConfirmation(data)) {
+      return flow.ifValid(data, () -> flow.show(data));
     }
-    return OutcomePage.of(
-        meetingService.execute(
-            user(),
-            body,
-            meeting,
-            meetingChangeForm.command(),
-            CommandOptionFields.options(formData)),
-        after ->
-            PageResponses.redirectTo(
-                url(after.caller()),
-                kind == MeetingChangeForm.Kind.MOVE
-                    ? FlashMessage.RESCHEDULED
-                    : FlashMessage.CANCELLED),
-        (status, reasons) ->
-            showChangeForm(
-                status, kind, formData, reasons.stream().map(kind::toFieldError).toList()));
+    return flow.submit(
+        data,
+        options ->
+            execute(new ScheduleCommand.MoveMeeting(MeetingControls.STARTS.get(data)), options),
+        view -> redirect(view, FlashMessage.RESCHEDULED));
   }
 
-  private Response showChangeForm(
-      int status, MeetingChangeForm.Kind kind, FormData formData, List<FieldError> errors) {
-    MeetingView view = open();
-    return PageResponses.show(
-        status,
-        "meetings/change.vm",
-        MeetingPage.subpage(view.caller(), view, kind.title()).failing(!errors.isEmpty()),
-        new MeetingChangeForm(kind, view, formData).page(errors, casework));
+  @GET
+  @Path("call-off")
+  public Response cancelForm() {
+    return changeForm().cancel().show();
   }
 
-  private Response showErrors(int status, FormData formData, List<FieldError> errors) {
+  @POST
+  @Path("call-off")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response cancel(FormData data) {
+    return changeForm()
+        .cancel()
+        .submit(
+            data,
+            options ->
+                execute(
+                    new ScheduleCommand.CallOffMeeting(MeetingChangeForm.REASON.get(data)),
+                    options),
+            view -> redirect(view, FlashMessage.CANCELLED));
+  }
+
+  private MeetingChangeForm changeForm() {
+    return new MeetingChangeForm(open());
+  }
+
+  /** Starts the flow of one of the forms on the meeting's page. */
+  private FormFlow flow() {
+    return FormFlow.of(form -> page(form.data(), ""));
+  }
+
+  private FormFlow flowWithRefusalsAt(String controlId) {
+    return flow().refusals(reasons -> errorsAt(controlId, reasons));
+  }
+
+  /** Every item has fields named "person", so their errors are placed by id. */
+  private FormFlow personFlow(String controlId, String message) {
+    return flowWithRefusalsAt(controlId)
+        .check(
+            data ->
+                data.person("person").isPresent()
+                    ? List.of()
+                    : List.of(FieldError.input(controlId, message)));
+  }
+
+  private static PersonId person(FormData data) {
+    return data.person("person").orElseThrow();
+  }
+
+  private static List<FieldError> errorsAt(String controlId, List<Reason> reasons) {
+    return reasons.stream().map(reason -> FieldError.of(reason, controlId)).toList();
+  }
+
+  /** For a form that has no idempotency key, version tag or override reason. */
+  private Outcome<MeetingView> executeNow(MeetingCommand command) {
+    return execute(command, CommandOptions.now());
+  }
+
+  private Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {
+    return meetingService.execute(user(), body, meeting, command, options);
+  }
+
+  private static Response redirect(MeetingView view, FlashMessage message) {
+    return PageResponses.redirectTo(MeetingPage.address(view), message);
+  }
+
+  private FormPage page(FormData data, String banner) {
     MeetingView view = open();
-    Caller caller = view.caller();
-    return PageResponses.show(
-        status,
+    PackStatus pack = packs.status(user(), new PackTarget.OfMeeting(body, meeting));
+    MeetingPageFactory factory =
+        new MeetingPageFactory(view, businessService.view(user(), body, meeting), data);
+    return new FormPage(
         "meetings/meeting.vm",
-        MeetingPage.layout(caller, view).failing(true),
-        page(view, formData, errors));
-  }
-
-  private MeetingPage page(MeetingView view, FormData formData, List<FieldError> errors) {
-    PackStatus pack = packs.status(view.caller().user(), new PackTarget.OfMeeting(body, meeting));
-    return new MeetingPageFactory(
-            view,
-            businessService.view(view.caller().user(), body, meeting),
-            view.caller(),
-            formData)
-        .page(errors, clock.instant(), pack, emailWarning(view));
+        MeetingPage.layout(view.caller(), view).withBanner(banner),
+        factory.page(clock.instant(), pack, emailWarning(view)));
   }
 
   private String emailWarning(MeetingView view) {
-    if (!view.caller().inBusinessUnit()) {
+    if (!view.caller().canManageMeetings()) {
       return "";
     }
     if (!email.isEnabled(view.caller())) {
@@ -303,10 +311,6 @@ public class MeetingController extends AbstractController {
         : "We have no email address for "
             + Sentence.or(names)
             + ". Tell them yourself about this meeting and any changes.";
-  }
-
-  private String url(Caller caller) {
-    return MeetingPage.address(caller, body, meeting);
   }
 
   private MeetingView open() {

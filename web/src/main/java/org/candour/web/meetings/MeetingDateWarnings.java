@@ -1,7 +1,8 @@
 package org.candour.web.meetings;
 
+import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import org.candour.domain.time.EventTime;
 import org.candour.web.common.form.FormData;
 
@@ -14,8 +15,15 @@ public record MeetingDateWarnings(String day, List<String> notes) {
   /** The hidden field that holds the date about which the user was already warned. */
   private static final String CONFIRMED_DATE = "meant";
 
-  static MeetingDateWarnings of(Optional<EventTime> when, List<String> notes) {
-    return new MeetingDateWarnings(when.map(w -> w.day().toString()).orElse(""), notes);
+  static final MeetingDateWarnings NONE = new MeetingDateWarnings("", List.of());
+
+  /** Returns the warnings about the start date in a form, if it has a valid one. */
+  static MeetingDateWarnings of(FormData data, Function<LocalDate, List<String>> warnings) {
+    return MeetingControls.STARTS
+        .find(data)
+        .map(EventTime::day)
+        .map(day -> new MeetingDateWarnings(day.toString(), warnings.apply(day)))
+        .orElse(NONE);
   }
 
   /** Whether there are warnings that the user has not yet seen. */

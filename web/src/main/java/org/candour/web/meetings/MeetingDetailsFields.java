@@ -1,42 +1,36 @@
 package org.candour.web.meetings;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.ScheduleCommand;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.rule.Plural;
-import org.candour.engine.meetings.JoiningLink;
 import org.candour.engine.meetings.MeetingDetails;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 
 /** The form fields for a meeting's venue, length and joining link. */
-public record MeetingDetailsFields(
-    String place, String placeError, List<Pick> lengths, String link, String linkError) {
-  static final String LINK = "link";
-  private static final String PLACE = "place";
+public record MeetingDetailsFields(String place, List<Pick> lengths, String link) {
+  private static final String LINK = MeetingControls.LINK.name();
+  private static final String PLACE = MeetingControls.PLACE.name();
   private static final String MINUTES = "minutes";
   private static final List<Integer> LENGTHS = List.of(30, 45, 60, 90, 120, 150, 180, 240, 420);
 
-  static MeetingDetailsFields of(MeetingDetails details, List<FieldError> errors) {
+  static MeetingDetailsFields of(FormData form, MeetingDetails current) {
+    MeetingDetails details = read(form, current);
     int chosen = details.minutes().orElse(MeetingDetails.DEFAULT_MINUTES);
     return new MeetingDetailsFields(
         details.place(),
-        FieldError.messageFor(PLACE, errors),
         Stream.concat(LENGTHS.stream(), Stream.of(chosen))
             .distinct()
             .sorted()
             .map(minutes -> new Pick(minutes.toString(), length(minutes), minutes == chosen))
             .toList(),
-        details.link(),
-        FieldError.messageFor(LINK, errors));
+        details.link());
   }
 
   /** Returns the submitted details. A field that the form did not have keeps its current value. */
@@ -50,24 +44,13 @@ public record MeetingDetailsFields(
             : current.minutes());
   }
 
-  static List<FieldError> validate(FormData form) {
-    List<FieldError> errors = new ArrayList<>();
-    if (form.text(PLACE).length() > FieldKind.LONGEST_TEXT) {
-      errors.add(FieldError.input(PLACE, "The venue must be 200 characters or fewer"));
-    }
-    if (!form.text(LINK).isEmpty() && !JoiningLink.isValid(form.text(LINK))) {
-      errors.add(FieldError.input(LINK, JoiningLink.ASKS));
-    }
-    return errors;
-  }
-
   static MeetingCommand command(MeetingDetails details) {
     return new ScheduleCommand.SetMeetingDetails(
         details.link(), details.place(), details.minutes());
   }
 
   /** Records the details that were entered on the form that booked a meeting, if there are any. */
-  static void saveForNewMeeting(Casework casework, MeetingView meeting, FormData form) {
+  static void saveForNewMeeting(MeetingService meetings, MeetingView meeting, FormData form) {
     MeetingDetails details = read(form, MeetingDetails.NONE);
     boolean usual =
         details.link().isEmpty()
@@ -77,14 +60,12 @@ public record MeetingDetailsFields(
                 .filter(minutes -> minutes != MeetingDetails.DEFAULT_MINUTES)
                 .isEmpty();
     if (!usual && !details.equals(meeting.details())) {
-      casework
-          .meetings()
-          .execute(
-              meeting.caller().user(),
-              meeting.status().body(),
-              meeting.status().meeting(),
-              command(details),
-              CommandOptions.now());
+      meetings.execute(
+          meeting.caller().user(),
+          meeting.status().body(),
+          meeting.status().meeting(),
+          command(details),
+          CommandOptions.now());
     }
   }
 
@@ -95,9 +76,5 @@ public record MeetingDetailsFields(
     return ((hours == 0 ? "" : Plural.count(hours, "hour"))
             + (rest == 0 ? "" : " " + Plural.count(rest, "minute")))
         .strip();
-  }
-
-  public boolean hasErrors() {
-    return !placeError.isEmpty() || !linkError.isEmpty();
   }
 }

@@ -10,21 +10,23 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.Casework;
+import java.util.Set;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.work.worklist.ListService;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Constitution;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.Urls;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Lists the meetings of a partnership's bodies, and schedules new ones. */
 @Path("p/{partnership}/meetings")
@@ -33,8 +35,12 @@ import org.candour.web.common.form.OutcomePage;
 public class MeetingListController extends AbstractController {
   @Inject ListService listService;
   @Inject MeetingService meetingService;
-  @Inject Casework casework;
+
   @Inject PageClock clock;
+
+  /** View model of the form that books a meeting. */
+  public record Booking(
+      List<Option> bodies, MeetingDateWarnings proposed, MeetingDetailsFields details) {}
 
   @GET
   public Response list() {
@@ -52,51 +58,61 @@ public class MeetingListController extends AbstractController {
   @GET
   @Path("call")
   public Response form(@QueryParam("body") @DefaultValue("") String body) {
-    Caller caller = caller();
-    return show(200, caller, ScheduleMeetingForm.prefilled(body), List.of());
+    return flow(caller(), meetingService.bookableBodies(user()), MeetingDateWarnings.NONE)
+        .show(FormData.empty().with("body", body));
   }
 
+  /** Books a meeting. Warnings about its date are shown first. */
   @POST
   @Path("call")
-  public Response call(FormData formData) {
-    Caller caller = caller();
-    ScheduleMeetingForm scheduleMeetingForm = new ScheduleMeetingForm(formData, caller);
-    if (!scheduleMeetingForm.errors().isEmpty()) {
-      return show(422, caller, formData, scheduleMeetingForm.errors());
+  public Response call(FormData data) {
+    MeetingDateWarnings warnings =
+        MeetingDateWarnings.of(data, day -> meetingService.dateWarnings(user(), day));
+    FormFlow flow = flow(caller(), meetingService.bookableBodies(user()), warnings);
+    if (warnings.needsConfirmation(data)) {
+      return flow.ifValid(data, () -> flow.show(data));
     }
-    if (scheduleMeetingForm.proposed(casework).needsConfirmation(formData)) {
-      return show(200, caller, formData, List.of());
-    }
-    return OutcomePage.of(
-        meetingService.call(
-            caller.user(),
-            scheduleMeetingForm.body(),
-            scheduleMeetingForm.startsAt(),
-            scheduleMeetingForm.mode(),
-            scheduleMeetingForm.options()),
+    return flow.submit(
+        data,
+        options ->
+            meetingService.call(
+                user(),
+                data.text("body"),
+                MeetingControls.STARTS.get(data),
+                MeetingControls.mode(data),
+                options),
         meeting -> {
-          String id = meeting.status().meeting();
-          MeetingDetailsFields.saveForNewMeeting(casework, meeting, formData);
-          return PageResponses.redirectTo(
-              MeetingPage.address(caller, scheduleMeetingForm.body(), id), FlashMessage.CALLED);
-        },
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                formData,
-                reasons.stream().map(ScheduleMeetingForm::errors).toList()));
+          MeetingDetailsFields.saveForNewMeeting(meetingService, meeting, data);
+          return PageResponses.redirectTo(MeetingPage.address(meeting), FlashMessage.CALLED);
+        });
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
-    String list = Urls.of("p", caller.user().partnership().value(), "meetings");
-    ScheduleMeetingForm form = new ScheduleMeetingForm(formData, caller);
-    return PageResponses.show(
-        status,
-        "meetings/call.vm",
+  static FormFlow flow(Caller caller, Set<String> bookable, MeetingDateWarnings warnings) {
+    Page layout =
         Page.of(caller, MenuSection.MEETINGS, "Book a meeting")
-            .withBreadcrumbs(Link.to("Meetings", list))
-            .failing(!errors.isEmpty()),
-        form.page(errors, form.proposed(casework), meetingService.bookableBodies(caller.user())));
+            .withBreadcrumbs(MeetingPage.list(caller));
+    List<Option> bodies =
+        caller.framework().bodies().values().stream()
+            .map(Constitution::body)
+            .filter(body -> bookable.contains(body.id()))
+            .map(body -> new Option(body.id(), body.name()))
+            .toList();
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "meetings/call.vm",
+                    layout,
+                    new Booking(
+                        bodies,
+                        warnings,
+                        MeetingDetailsFields.of(form.data(), MeetingDetails.NONE))))
+        .controls(
+            Control.choice(
+                "body", caller.framework().bodies().keySet(), "Select the group that is meeting"),
+            MeetingControls.STARTS,
+            MeetingControls.MODE,
+            MeetingControls.PLACE,
+            MeetingControls.LINK)
+        .refusalAt("startsAt", "starts");
   }
 }

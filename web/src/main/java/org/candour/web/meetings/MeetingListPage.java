@@ -6,6 +6,7 @@ import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows.MeetingRow;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.meetings.bodies.BodyPage;
@@ -41,7 +42,7 @@ public record MeetingListPage(
 
   /** Whether the meeting's day is over. */
   private static boolean past(MeetingRow meeting, Instant now) {
-    return !now.isBefore(org.candour.domain.time.LondonTime.endOf(meeting.startsAt().day()));
+    return !now.isBefore(LondonTime.endOf(meeting.startsAt().day()));
   }
 
   private static Row row(MeetingRow m, String base) {

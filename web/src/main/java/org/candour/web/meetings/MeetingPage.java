@@ -7,64 +7,94 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
 
 /**
  * View model of a meeting.
  *
- * @param nonWorkingDay why its date is not a working day; empty if it is one
- * @param cancellationReason why it was cancelled; empty if it was not
- * @param mayChange whether the user may reschedule or cancel it
- * @param agenda the standing agenda items that the framework adds to the cases
- * @param business its ordinary business; empty if the user has no part in the body's meetings
  * @param bodyAddress the URL of its body's page
- * @param arrivals the arrivals that can be withdrawn if recorded by mistake
- * @param chair the current chair and who may take the chair
- * @param begun whether it has started, so that decisions can be recorded
- * @param today whether its day has begun, so that arrivals can be recorded
- * @param over whether its day is over, so that attendance is reported afterwards
- * @param canRecord whether the user may record the attendance and the chair
- * @param hasFiles whether the user may see its files
- * @param hasMinutes whether the user may see its minutes
- * @param businessUnit whether the user is in the business unit
  * @param declarations links to the declarations that the user has yet to make
- * @param undeclared the other attendees who have yet to make theirs
  * @param emailWarning who is not emailed about this meeting; empty if everyone is
  * @param replies the replies to invitations and the joining link
+ * @param chair the current chair and who may take the chair
  */
 public record MeetingPage(
     String body,
-    String when,
-    String nonWorkingDay,
-    String mode,
     String address,
-    String cancellationReason,
-    boolean mayChange,
-    boolean begun,
-    boolean today,
-    boolean over,
-    boolean canRecord,
-    boolean hasFiles,
-    boolean hasMinutes,
-    boolean businessUnit,
+    String bodyAddress,
+    Schedule schedule,
+    Access access,
     PapersPanel papers,
     List<Link> declarations,
-    List<Undeclared> undeclared,
     String emailWarning,
     RsvpPanel replies,
-    List<AgendaItemPanel> items,
-    List<BodyPage.Item> agenda,
-    List<BusinessPanel> business,
-    String bodyAddress,
-    List<Person> members,
-    List<Person> others,
-    int othersHere,
-    List<String> left,
-    List<MeetingArrivals.Row> arrivals,
-    ChairPanel chair,
-    ErrorSummary errors) {
+    Agenda agenda,
+    Attendance attendance,
+    ChairPanel chair) {
+
+  /**
+   * When and how the meeting is held.
+   *
+   * @param nonWorkingDay why its date is not a working day; empty if it is one
+   * @param cancellationReason why it was cancelled; empty if it was not
+   * @param begun whether it has started, so that decisions can be recorded
+   * @param today whether its day has begun, so that arrivals can be recorded
+   * @param over whether its day is over, so that attendance is reported afterwards
+   */
+  public record Schedule(
+      String when,
+      String nonWorkingDay,
+      boolean remote,
+      String cancellationReason,
+      boolean begun,
+      boolean today,
+      boolean over) {}
+
+  /**
+   * What the page offers to the user.
+   *
+   * @param canChange whether they may reschedule or cancel the meeting
+   * @param canRecord whether they may record the attendance and the chair
+   */
+  public record Access(
+      boolean canChange,
+      boolean canRecord,
+      boolean canSeeFiles,
+      boolean canSeeMinutes,
+      boolean canManageMeetings) {}
+
+  /**
+   * What the meeting takes.
+   *
+   * @param standing the items that the framework adds to the cases
+   * @param business its ordinary business; empty if the user has no part in the body's meetings
+   */
+  public record Agenda(
+      List<AgendaItemPanel> cases, List<BodyPage.Item> standing, List<BusinessPanel> business) {
+    /** Returns whether the user sees any case or item of business. */
+    public boolean hasItems() {
+      return !cases.isEmpty() || business.stream().anyMatch(panel -> !panel.parts().isEmpty());
+    }
+  }
+
+  /**
+   * Who attends.
+   *
+   * @param arrivals the arrivals that can be withdrawn if recorded by mistake
+   * @param undeclared the other attendees who have yet to make their declarations
+   */
+  public record Attendance(
+      List<Person> members,
+      List<Person> others,
+      List<String> left,
+      List<MeetingArrivals.Row> arrivals,
+      List<Undeclared> undeclared) {
+    public boolean hasOthersPresent() {
+      return others.stream().anyMatch(person -> !person.where().equals(AttendanceForm.AWAY));
+    }
+  }
+
   /**
    * A person who may attend.
    *
@@ -81,9 +111,13 @@ public record MeetingPage(
    */
   public record Undeclared(String name, String reference, String recordUrl) {}
 
-  /** Returns whether the user sees any case or item of business on the agenda. */
-  public boolean hasItems() {
-    return !items.isEmpty() || business.stream().anyMatch(panel -> !panel.parts().isEmpty());
+  /** Names a meeting by its body and its start. */
+  public static String title(MeetingView view) {
+    return view.status().bodyName() + ", " + view.status().startsAt().displayText();
+  }
+
+  public static String address(MeetingView view) {
+    return address(view.caller(), view.status().body(), view.status().meeting());
   }
 
   /** Returns the URL of a meeting. */
@@ -92,11 +126,7 @@ public record MeetingPage(
   }
 
   static Page layout(Caller caller, MeetingView view) {
-    return Page.of(
-            caller,
-            MenuSection.MEETINGS,
-            view.status().bodyName() + ", " + view.status().startsAt().displayText())
-        .withBreadcrumbs(list(caller));
+    return Page.of(caller, MenuSection.MEETINGS, title(view)).withBreadcrumbs(list(caller));
   }
 
   /** Returns the layout of a subpage of a meeting. */
@@ -110,7 +140,7 @@ public record MeetingPage(
     return Page.of(caller, MenuSection.MEETINGS, title).withBreadcrumbs(list(caller), meeting);
   }
 
-  private static Link list(Caller caller) {
+  static Link list(Caller caller) {
     return Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings"));
   }
 }

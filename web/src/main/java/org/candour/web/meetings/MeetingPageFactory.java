@@ -1,6 +1,7 @@
 package org.candour.web.meetings;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,92 +22,92 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
 
 /** Builds the view model of a meeting. */
-record MeetingPageFactory(
-    MeetingView view, Optional<BusinessView> business, Caller caller, FormData formData) {
-
-  MeetingPageFactory(MeetingView view, Caller caller, FormData formData) {
-    this(view, Optional.empty(), caller, formData);
-  }
+record MeetingPageFactory(MeetingView view, Optional<BusinessView> business, FormData formData) {
 
   /**
    * Builds the page.
    *
    * @param emailWarning who is not emailed about this meeting; empty if everyone is
    */
-  MeetingPage page(List<FieldError> errors, Instant now, PackStatus pack, String emailWarning) {
-    MeetingStatus status = view.status();
-    String address = MeetingPage.address(caller, status.body(), status.meeting());
-    List<MeetingPage.Person> others = people(false);
+  MeetingPage page(Instant now, PackStatus pack, String emailWarning) {
+    Caller caller = view.caller();
+    String address = MeetingPage.address(view);
     return new MeetingPage(
-        status.bodyName(),
+        view.status().bodyName(),
+        address,
+        BodyPage.url(caller, view.status().body()),
+        schedule(now),
+        access(now),
+        PapersPanel.of(view.canSeePapers() ? pack : PackStatus.NONE, caller, address),
+        DeclarationLinks.forCases(caller, view.undeclaredCases(caller.user().person()), address),
+        emailWarning,
+        RsvpPanel.of(view, formData, now),
+        agenda(now),
+        attendance(address),
+        ChairPanel.of(view, formData));
+  }
+
+  private MeetingPage.Schedule schedule(Instant now) {
+    MeetingStatus status = view.status();
+    return new MeetingPage.Schedule(
         status.startsAt().displayText(),
         view.closed().orElse(""),
-        status.mode() == MeetingMode.REMOTE
-            ? "Online only"
-            : "In person, with the option to join online",
-        address,
-        cancelled(),
-        view.mayChange(),
-        !now.isBefore(status.startsAt().start()),
+        status.mode() == MeetingMode.REMOTE,
+        cancellationReason(),
+        view.hasBegun(now),
         !now.isBefore(LondonTime.startOf(status.startsAt().day())),
-        !now.isBefore(LondonTime.endOf(status.startsAt().day())),
-        view.canManage() && (caller.inBusinessUnit() || !caller.scrutineer()),
-        view.files(),
-        view.canManage() && !status.cancelled() && !now.isBefore(status.startsAt().start()),
-        caller.inBusinessUnit(),
-        PapersPanel.of(
-            view.canManage()
-                    || view.cases().values().stream().anyMatch(MeetingView.CaseLabel::opens)
-                ? pack
-                : PackStatus.NONE,
-            caller,
-            address),
-        DeclarationLinks.forCases(caller, view.undeclaredCases(caller.user().person()), address),
-        undeclared(address),
-        emailWarning,
-        RsvpPanel.of(view, formData, errors, now),
-        status.items().stream()
-            .map(i -> AgendaItemPanel.of(i, view, caller, address, now))
-            .toList(),
+        view.isOver(now));
+  }
+
+  private MeetingPage.Access access(Instant now) {
+    return new MeetingPage.Access(
+        view.permissions().canChange(),
+        view.canRecordAttendance(),
+        view.permissions().canSeeFiles(),
+        view.canSeeMinutes(now),
+        view.caller().canManageMeetings());
+  }
+
+  private MeetingPage.Agenda agenda(Instant now) {
+    return new MeetingPage.Agenda(
+        view.status().items().stream().map(item -> AgendaItemPanel.of(item, view, now)).toList(),
         BodyPage.items(view.agenda()),
-        business.map(BusinessPanel::of).stream().toList(),
-        BodyPage.url(caller, status.body()),
+        business.map(BusinessPanel::of).stream().toList());
+  }
+
+  private MeetingPage.Attendance attendance(String address) {
+    return new MeetingPage.Attendance(
         people(true),
-        others,
-        (int) others.stream().filter(person -> !person.where().equals(AttendanceForm.AWAY)).count(),
-        status.left().stream().map(a -> name(a.person())).distinct().toList(),
+        people(false),
+        view.status().left().stream().map(attendee -> name(attendee.person())).distinct().toList(),
         new MeetingArrivals(view, address).list(),
-        ChairPanel.of(view, formData, errors),
-        ErrorSummary.of(errors));
+        undeclared(address));
   }
 
   private List<MeetingPage.Undeclared> undeclared(String address) {
-    return view.cases().values().stream()
-        .flatMap(
-            label ->
-                label.undeclared().stream()
-                    .filter(person -> !person.equals(caller.user().person()))
-                    .map(
-                        person ->
-                            new MeetingPage.Undeclared(
-                                name(person),
-                                label.reference(),
-                                caller.inBusinessUnit() && !caller.closed()
-                                    ? DeclarationLinks.onBehalfOf(
-                                        caller, person, label.reference(), address)
-                                    : "")))
-        .toList();
+    Caller caller = view.caller();
+    List<MeetingPage.Undeclared> others = new ArrayList<>();
+    for (MeetingView.CaseLabel label : view.cases().values()) {
+      for (PersonId person : label.undeclared()) {
+        if (!person.equals(caller.user().person())) {
+          String recordUrl =
+              view.canDeclareForOthers()
+                  ? DeclarationLinks.onBehalfOf(caller, person, label.reference(), address)
+                  : "";
+          others.add(new MeetingPage.Undeclared(name(person), label.reference(), recordUrl));
+        }
+      }
+    }
+    return others;
   }
 
   /** Returns the reason why the meeting was cancelled, or empty if it was not. */
-  private String cancelled() {
+  private String cancellationReason() {
     return view.history().stream()
         .map(JournalEntry::event)
         .filter(MeetingCalledOff.class::isInstance)

@@ -39,7 +39,7 @@ public final class MeetingTaskLinks {
     if (task.kind() == MeetingTask.Kind.BOOKING) {
       return bookingUrl(view, review, task.decision());
     }
-    if (!view.caller().inBusinessUnit()) {
+    if (!view.caller().canManageMeetings()) {
       return Optional.empty();
     }
     Optional<String> meetingUrl =

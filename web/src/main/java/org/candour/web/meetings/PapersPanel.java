@@ -1,6 +1,7 @@
 package org.candour.web.meetings;
 
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
@@ -13,7 +14,8 @@ import org.candour.web.common.Link;
 public record PapersPanel(String status, Link next) {
   static PapersPanel of(PackStatus pack, Caller caller, String meetingUrl) {
     String packs = meetingUrl + "/packs";
-    boolean prepares = caller.inBusinessUnit() && !caller.closed();
+    boolean prepares = PackService.canCreate(caller);
+    boolean onlyPack = pack.packs() == 1;
     if (pack.packs() == 0) {
       return new PapersPanel(
           prepares
@@ -23,7 +25,7 @@ public record PapersPanel(String status, Link next) {
     }
     if (prepares && pack.sent().isEmpty()) {
       return new PapersPanel(
-          pack.packs() == 1
+          onlyPack
               ? "The pack has not been sent to members yet."
               : "The latest papers have not been sent to members yet.",
           Link.to("Send the pack", packs + "/send"));
@@ -32,6 +34,6 @@ public record PapersPanel(String status, Link next) {
         prepares
             ? "The pack was marked as sent on " + LondonTime.format(pack.sent().orElseThrow()) + "."
             : "The pack is ready.",
-        Link.to("Read the pack", pack.packs() == 1 ? packs + "/1" : packs));
+        Link.to("Read the pack", onlyPack ? packs + "/1" : packs));
   }
 }

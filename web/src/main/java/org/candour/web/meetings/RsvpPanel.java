@@ -3,16 +3,14 @@ package org.candour.web.meetings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 
@@ -38,57 +36,50 @@ public record RsvpPanel(
     String summary,
     List<Pick> people,
     String comes,
-    String comesError,
     List<Pick> deputies) {
-  static final String COMES = "comes";
-  private static final String PERSON = "expected";
+  static final Control<PersonId> PERSON =
+      MeetingControls.person("expected", "Select the person who has replied");
+  static final Control<String> COMES =
+      Control.choice(
+          "comes", List.of("yes", "no"), "Select yes if attending, or no to send apologies");
   private static final String DEPUTY = "deputy";
 
   /** An expected attendee and their reply. */
   public record Row(String name, String seats, String message, String colour) {}
 
-  static RsvpPanel of(MeetingView view, FormData formData, List<FieldError> errors, Instant now) {
-    boolean unit = view.caller().inBusinessUnit();
-    boolean over = !now.isBefore(LondonTime.endOf(view.status().startsAt().day()));
-    List<Invitee> invitees =
-        view.caller().closed() || (over && !unit)
-            ? List.of()
-            : unit ? view.expected() : view.ownResponse().stream().toList();
+  static RsvpPanel of(MeetingView view, FormData formData, Instant now) {
+    List<Invitee> invitees = view.inviteesToReplyFor(now);
+    boolean seesAll = view.permissions().canManage();
+    Stream<PersonId> deputies =
+        invitees.stream().flatMap(invitee -> invitee.deputies().stream()).distinct();
     return new RsvpPanel(
         view.details().link(),
         view.details().place(),
         view.details().minutes().map(MeetingDetailsFields::length).orElse(""),
-        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, view.details()), errors),
-        view.canManage() && !view.caller().scrutineer() && !view.caller().closed(),
-        view.canManage()
-            ? view.expected().stream().map(invitee -> row(view, invitee)).toList()
-            : List.of(),
-        view.canManage() && !over ? summary(view.expected()) : "",
-        invitees.stream()
-            .map(
-                invitee ->
-                    new Pick(
-                        invitee.person().value(),
-                        name(view, invitee.person()),
-                        formData.text(PERSON).isEmpty()
-                            ? invitee.person().equals(view.caller().user().person())
-                            : formData.is(PERSON, invitee.person().value())))
-            .toList(),
-        formData.text(COMES).isEmpty()
-            ? view.ownResponse()
-                .flatMap(Invitee::reply)
-                .map(meetingAnswered -> meetingAnswered.comes() ? "yes" : "no")
-                .orElse("")
-            : formData.text(COMES),
-        FieldError.messageFor(COMES, errors),
-        invitees.stream()
-            .flatMap(invitee -> invitee.deputies().stream())
-            .distinct()
-            .map(
-                person ->
-                    new Pick(
-                        person.value(), name(view, person), formData.is(DEPUTY, person.value())))
-            .toList());
+        MeetingDetailsFields.of(formData, view.details()),
+        view.canSetDetails(),
+        seesAll ? view.expected().stream().map(invitee -> row(view, invitee)).toList() : List.of(),
+        seesAll && !view.isOver(now) ? summary(view.expected()) : "",
+        picks(
+            view,
+            invitees.stream().map(Invitee::person),
+            PERSON.find(formData).orElse(view.caller().user().person()).value()),
+        COMES.find(formData).orElse(ownReply(view)),
+        picks(view, deputies, formData.text(DEPUTY)));
+  }
+
+  private static List<Pick> picks(MeetingView view, Stream<PersonId> people, String selected) {
+    return people
+        .map(
+            person -> new Pick(person.value(), name(view, person), person.value().equals(selected)))
+        .toList();
+  }
+
+  private static String ownReply(MeetingView view) {
+    return view.ownResponse()
+        .flatMap(Invitee::reply)
+        .map(reply -> reply.comes() ? "yes" : "no")
+        .orElse("");
   }
 
   private static String summary(List<Invitee> invitees) {
@@ -121,26 +112,10 @@ public record RsvpPanel(
     return PersonNames.nameOf(view.names(), person);
   }
 
-  /** Validates a reply to an invitation. */
-  static List<FieldError> validate(FormData formData) {
-    return Stream.of(
-            formData.person(PERSON).isPresent()
-                ? Optional.<FieldError>empty()
-                : Optional.of(FieldError.input(PERSON, "Select the person who has replied")),
-            Set.of("yes", "no").contains(formData.text(COMES))
-                ? Optional.<FieldError>empty()
-                : Optional.of(
-                    FieldError.input(COMES, "Select yes if attending, or no to send apologies")))
-        .flatMap(Optional::stream)
-        .toList();
-  }
-
   /** Builds the reply command. A deputy counts only if the invitee is not coming. */
   static MeetingCommand replyCommand(FormData formData) {
-    boolean comes = formData.is(COMES, "yes");
+    boolean comes = COMES.get(formData).equals("yes");
     return new ScheduleCommand.AnswerInvitation(
-        formData.person(PERSON).orElseThrow(),
-        comes,
-        comes ? Optional.empty() : formData.person(DEPUTY));
+        PERSON.get(formData), comes, comes ? Optional.empty() : formData.person(DEPUTY));
   }
 }

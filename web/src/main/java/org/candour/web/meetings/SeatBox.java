@@ -7,6 +7,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.Seat;
 import org.candour.domain.quorum.QuorumRequirement;
 import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
@@ -28,10 +29,9 @@ public record SeatBox(String name, String look, String text) {
   }
 
   private static SeatBox need(QuorumRequirement need) {
+    String presence = need.met() ? "Present" : "Not present";
     String text =
-        need.needed() == 1
-            ? need.met() ? "Present" : "Not present"
-            : need.here() + " of " + need.needed() + " present";
+        Plural.choose(need.needed(), presence, need.here() + " of " + need.needed() + " present");
     return new SeatBox(need.label(), need.met() ? "here" : "gone", text);
   }
 
@@ -40,13 +40,17 @@ public record SeatBox(String name, String look, String text) {
   }
 
   private static SeatBox seat(Seat seat, ItemStanding item) {
-    List<Attendee> sits =
+    List<Attendee> holders =
         item.sitting().present().stream()
             .filter(a -> a.seat().filter(seat.id()::equals).isPresent())
             .toList();
     String online =
-        sits.stream().allMatch(a -> a.mode() == MeetingMode.REMOTE) ? "Present online" : "Present";
+        holders.stream().allMatch(a -> a.mode() == MeetingMode.REMOTE)
+            ? "Present online"
+            : "Present";
     return new SeatBox(
-        seat.name(), sits.isEmpty() ? "free" : "taken", sits.isEmpty() ? empty(seat) : online);
+        seat.name(),
+        holders.isEmpty() ? "free" : "taken",
+        holders.isEmpty() ? empty(seat) : online);
   }
 }

@@ -32,29 +32,28 @@ public final class MeetingViewFixture {
       List<AgendaItem> agenda,
       Optional<String> closed,
       boolean mayChange,
-      Map<String, List<String>> unsure) {
+      Map<String, List<String>> outcomeWarnings) {
     return new MeetingView(
         caller,
         framework,
         status,
         seats,
         maySit,
-        cases,
-        status.items().stream()
-            .filter(item -> cases.containsKey(item.caseId()))
-            .collect(
-                Collectors.toMap(
-                    MeetingStatus.ItemStanding::item, item -> cases.get(item.caseId()))),
+        new MeetingView.CaseItems(
+            cases,
+            status.items().stream()
+                .filter(item -> cases.containsKey(item.caseId()))
+                .collect(
+                    Collectors.toMap(
+                        MeetingStatus.ItemStanding::item, item -> cases.get(item.caseId()))),
+            outcomeWarnings),
         names,
         history,
         tag,
         agenda,
         closed,
-        mayChange,
-        unsure,
-        false,
         List.of(),
         MeetingDetails.NONE,
-        true);
+        new MeetingView.Permissions(true, mayChange, false));
   }
 }

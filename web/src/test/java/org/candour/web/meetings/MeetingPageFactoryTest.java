@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.meetings.Challenge;
@@ -22,7 +21,6 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.MeetingBooking;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,12 +35,12 @@ class MeetingPageFactoryTest {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = scenes.meeting(step);
       MeetingPage page =
-          new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-              .page(List.of(), CasePageFixture.NOW, PackStatus.NONE, "");
+          new MeetingPageFactory(view, Optional.empty(), FormData.empty())
+              .page(CasePageFixture.NOW, PackStatus.NONE, "");
       String html =
           TestPageRenderer.page(
               "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
-      assertTrue(html.contains(page.items().get(0).headline()), html);
+      assertTrue(html.contains(page.agenda().cases().get(0).quorum().headline()), html);
       assertTrue(html.contains("Child &lt;F&gt;"), html);
     }
   }
@@ -53,16 +51,16 @@ class MeetingPageFactoryTest {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = scenes.meeting(step);
       MeetingPage page =
-          new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-              .page(List.of(), CasePageFixture.NOW, PackStatus.NONE, "");
+          new MeetingPageFactory(view, Optional.empty(), FormData.empty())
+              .page(CasePageFixture.NOW, PackStatus.NONE, "");
       String html =
           TestPageRenderer.page(
               "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
       assertTrue(html.contains("Who is in the chair?"), html);
       assertTrue(html.contains("No chair has been recorded."), html);
-      assertTrue(html.contains(page.items().get(0).chair().replace("'", "&#39;")), html);
+      assertTrue(html.contains(page.agenda().cases().get(0).chair().replace("'", "&#39;")), html);
       boolean asked = view.status().items().get(0).underChair().isPresent();
-      assertEquals(asked, page.items().get(0).underChair().size() == 1);
+      assertEquals(asked, page.agenda().cases().get(0).underChair().size() == 1);
     }
   }
 
@@ -75,8 +73,8 @@ class MeetingPageFactoryTest {
           TestPageRenderer.page(
               "meetings/meeting.vm",
               MeetingPage.layout(scenes.caller(), view),
-              new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-                  .page(List.of(), CasePageFixture.NOW, PackStatus.NONE, ""));
+              new MeetingPageFactory(view, Optional.empty(), FormData.empty())
+                  .page(CasePageFixture.NOW, PackStatus.NONE, ""));
       assertTrue(html.contains("Why was &lt;housing&gt; not asked?"), html);
       assertTrue(html.contains("T-2026-0001/scrutiny\">Answer the challenge"), html);
       assertTrue(html.contains("Somebody &lt;says&gt; otherwise."), html);
@@ -90,12 +88,8 @@ class MeetingPageFactoryTest {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = scenes.meeting(step);
       MeetingPage page =
-          new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-              .page(
-                  List.of(),
-                  view.status().startsAt().start().minusSeconds(60),
-                  PackStatus.NONE,
-                  "");
+          new MeetingPageFactory(view, Optional.empty(), FormData.empty())
+              .page(view.status().startsAt().start().minusSeconds(60), PackStatus.NONE, "");
       assertThat(
               TestPageRenderer.page(
                   "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page))
@@ -151,14 +145,8 @@ class MeetingPageFactoryTest {
   void schedule_a_meeting_for_a_decision(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     for (Step.Decision step : scenes.decidedByBodies()) {
-      AgendaForm form =
-          AgendaForm.of(view, scenes.caller(), "review-1", step.id(), List.of(), FormData.empty())
-              .orElseThrow();
-      String html =
-          TestPageRenderer.page(
-              "meetings/agenda.vm",
-              CaseHeader.subpage(view, "Book the meeting"),
-              form.page(form.errors()));
+      AgendaForm form = AgendaForm.of(view, "review-1", step.id(), List.of()).orElseThrow();
+      String html = TestPageRenderer.submitted(form.flow(), FormData.empty());
       assertTrue(html.contains("Enter the date and time of the meeting"), html);
     }
   }
@@ -181,14 +169,11 @@ class MeetingPageFactoryTest {
     String shown = TestPageRenderer.page("meetings/meetings.vm", frame, list);
     assertTrue(shown.contains("In the last month"));
     assertTrue(shown.contains("not a working day: Christmas Day"));
-    ScheduleMeetingForm form =
-        new ScheduleMeetingForm(ScheduleMeetingForm.prefilled(""), scenes.caller());
-    List<FieldError> errors = form.errors();
     String html =
-        TestPageRenderer.page(
-            "meetings/call.vm",
-            frame.failing(true),
-            form.page(errors, MeetingDateWarnings.of(Optional.empty(), List.of()), Set.of()));
+        TestPageRenderer.submitted(
+            MeetingListController.flow(
+                scenes.caller(), scenes.framework.bodies().keySet(), MeetingDateWarnings.NONE),
+            FormData.empty());
     assertTrue(html.contains("Select the group that is meeting"), html);
   }
 

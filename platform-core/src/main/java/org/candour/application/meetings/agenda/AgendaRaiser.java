@@ -26,6 +26,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
@@ -61,25 +62,20 @@ public record AgendaRaiser(CommandContext context) {
         assessment
             .plan()
             .action(check.action())
-            .ifPresent(
-                action ->
-                    assessment
-                        .review(action.review())
-                        .flatMap(review -> bodyOfPlan(review.type()))
-                        .filter(body -> context.caller().framework().body(body).isPresent())
-                        .ifPresent(
-                            body ->
-                                raise(
-                                    body,
-                                    caseId,
-                                    "Practice unchanged after "
-                                        + action
-                                            .recommendation()
-                                            .orElse(action.action())
-                                            .replace('-', ' '),
-                                    Optional.empty())));
+            .ifPresent(action -> listUnchangedResult(caseId, assessment, action));
       }
     }
+  }
+
+  private void listUnchangedResult(String caseId, Assessment assessment, ActionStatus action) {
+    String title =
+        "Practice unchanged after "
+            + action.recommendation().orElse(action.action()).replace('-', ' ');
+    assessment
+        .review(action.review())
+        .flatMap(review -> bodyOfPlan(review.type()))
+        .filter(body -> context.caller().framework().body(body).isPresent())
+        .ifPresent(body -> raise(body, caseId, title, Optional.empty()));
   }
 
   /** Prefers the body that reconsiders unchanged results, then the one that agrees the plan. */

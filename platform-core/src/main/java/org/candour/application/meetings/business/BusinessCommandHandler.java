@@ -105,7 +105,7 @@ record BusinessCommandHandler(
                         .open(reference)
                         .orElseThrow(
                             () ->
-                                refused(
+                                RollbackException.refused(
                                     Reason.input(
                                         "reference",
                                         "Enter the reference of a case that you have access to.")))
@@ -153,7 +153,8 @@ record BusinessCommandHandler(
   private void agree(BusinessCommand.AgreeItemActions agree) {
     BusinessItem item = item(agree.item());
     if (!view.clerks()) {
-      throw refused(Reason.authority("Only the business unit can record actions."));
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can record actions."));
     }
     CaseRow matter =
         new MeetingActionsMatter(context)
@@ -195,7 +196,8 @@ record BusinessCommandHandler(
             item,
             happened.isAfter(context.now()) ? context.now() : happened);
     if (!taking.hasVotingRule() && motion.carried().isEmpty()) {
-      throw refused(Reason.input("carried", "Select whether the motion was carried or lost."));
+      throw RollbackException.refused(
+          Reason.input("carried", "Select whether the motion was carried or lost."));
     }
     Sitting at = taking.sitting();
     return new MotionPut(
@@ -229,7 +231,7 @@ record BusinessCommandHandler(
             .map(JournalEntry::sequence);
     if (Stream.concat(ofItems, view.questions().stream().map(BusinessAgenda.Question::sequence))
         .noneMatch(own -> own == sequence)) {
-      throw refused(
+      throw RollbackException.refused(
           Reason.integrity("place", "That entry is not part of this meeting’s business."));
     }
     return new Corrected(
@@ -240,7 +242,7 @@ record BusinessCommandHandler(
     return view.item(id)
         .orElseThrow(
             () ->
-                refused(
+                RollbackException.refused(
                     Reason.integrity(
                         "item",
                         "That item is not on the agenda, or you do not have access to it.")))
@@ -272,9 +274,5 @@ record BusinessCommandHandler(
         .filter(text -> !text.getValue().isBlank())
         .collect(
             Collectors.toMap(Map.Entry::getKey, text -> new Value.Text(text.getValue().strip())));
-  }
-
-  static RollbackException refused(Reason reason) {
-    return RollbackException.refused(reason);
   }
 }

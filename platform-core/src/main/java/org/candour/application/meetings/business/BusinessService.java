@@ -124,20 +124,21 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         Optional.of(body + "/next"),
-        context -> {
-          if (!UpcomingBusiness.of(context.request(), body)
-              .orElseThrow(BusinessService::notFound)
-              .mayRaise()) {
-            throw BusinessCommandHandler.refused(
-                Reason.authority(
-                    "Only members of a group and the business unit can raise an item."));
-          }
-          new BodyJournal(context, body)
-              .add("", BusinessCommandHandler.raised(context, Optional.empty(), command));
-          return new CommandRunner.Written<>(
-              UpcomingBusiness.of(context.request(), body).orElseThrow(), body);
-        },
-        where -> upcoming(user, body));
+        context -> new CommandRunner.Written<>(raise(context, body, command), body),
+        key -> upcoming(user, body));
+  }
+
+  private static UpcomingBusiness raise(
+      CommandContext context, String body, BusinessCommand.AddItem command) {
+    UpcomingBusiness before =
+        UpcomingBusiness.of(context.request(), body).orElseThrow(BusinessService::notFound);
+    if (!before.mayRaise()) {
+      throw RollbackException.refused(
+          Reason.authority("Only members of a group and the business unit can raise an item."));
+    }
+    new BodyJournal(context, body)
+        .add("", BusinessCommandHandler.raised(context, Optional.empty(), command));
+    return UpcomingBusiness.of(context.request(), body).orElseThrow();
   }
 
   /** Executes any command but those that publish. */
@@ -169,24 +170,31 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
       BusinessCommand command,
       CommandOptions options,
       BiConsumer<CommandContext, BusinessView> handler) {
-    return runner.write(
+    return runner.onMeeting(
         user,
+        body,
+        meeting,
         command,
         options,
-        Optional.of(body + "/" + meeting),
-        context -> {
-          BusinessViewBuilder views = new BusinessViewBuilder(context.request());
-          PartnershipData.StoredJournal journal =
-              context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
-          BusinessView view =
-              views.of(body, meeting, journal).orElseThrow(BusinessService::notFound);
-          if (context.isStale(command, journal.head())) {
-            throw new RollbackException(new Outcome.Changed<>(view));
-          }
-          handler.accept(context, view);
-          return new CommandRunner.Written<>(views.of(body, meeting).orElseThrow(), meeting);
-        },
-        where -> view(user, body, meeting));
+        context -> apply(context, body, meeting, command, handler),
+        () -> view(user, body, meeting));
+  }
+
+  private static BusinessView apply(
+      CommandContext context,
+      String body,
+      String meeting,
+      BusinessCommand command,
+      BiConsumer<CommandContext, BusinessView> handler) {
+    BusinessViewBuilder views = new BusinessViewBuilder(context.request());
+    PartnershipData.StoredJournal journal =
+        context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    BusinessView view = views.of(body, meeting, journal).orElseThrow(BusinessService::notFound);
+    if (context.isStale(command, journal.head())) {
+      throw new RollbackException(new Outcome.Changed<>(view));
+    }
+    handler.accept(context, view);
+    return views.of(body, meeting).orElseThrow();
   }
 
   private static RollbackException notFound() {

@@ -2,9 +2,12 @@ package org.candour.application.meetings.business;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.framework.BusinessRules;
 import org.candour.domain.framework.Constitution;
@@ -90,7 +93,10 @@ public record BusinessView(
       List<String> caveats) {
 
     public String result() {
-      return !effective ? "Has no effect" : carried ? "Carried" : "Lost";
+      if (!effective) {
+        return "Has no effect";
+      }
+      return carried ? "Carried" : "Lost";
     }
   }
 
@@ -126,6 +132,50 @@ public record BusinessView(
 
   public boolean mayChange(Item item) {
     return clerks() || (contributes && item.item().wasRaisedBy(caller.user().person()));
+  }
+
+  /** Whether the viewer may take the meeting off the public page, even in a closed partnership. */
+  public boolean canUnpublish() {
+    return published.isPresent() && caller.inBusinessUnit();
+  }
+
+  /** Whether the meeting has started and attendance has been recorded. */
+  public boolean isUnderWay() {
+    return hasBegun() && meeting.attended();
+  }
+
+  /** Returns the outcomes that the viewer may record for an item now. */
+  public List<ItemOutcome> availableOutcomes(Item item) {
+    if (item.outcome().isPresent()) {
+      return List.of();
+    }
+    List<ItemOutcome> outcomes = new ArrayList<>();
+    if (records && isUnderWay()) {
+      outcomes.add(ItemOutcome.NOTED);
+    }
+    if (records) {
+      outcomes.add(ItemOutcome.DEFERRED);
+    }
+    if (mayChange(item) && !item.item().isTaken()) {
+      outcomes.add(ItemOutcome.REMOVED);
+    }
+    if (records && isUnderWay() && caller.framework().bodies().size() > 1) {
+      outcomes.add(ItemOutcome.REFERRED);
+    }
+    return outcomes;
+  }
+
+  /** Returns the people whose interest in an item the viewer may record. */
+  public List<PersonId> peopleToDeclareFor(Item item) {
+    Set<PersonId> people = new LinkedHashSet<>();
+    if (contributes && !clerks()) {
+      people.add(caller.user().person());
+    }
+    if (records) {
+      item.sitting().sitting().present().forEach(attendee -> people.add(attendee.person()));
+    }
+    people.removeAll(item.item().interests());
+    return List.copyOf(people);
   }
 
   public String name(PersonId person) {

@@ -56,13 +56,14 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
   }
 
   static String introduction(MeetingStatus meeting) {
-    return meeting.cancelled()
-        ? "This meeting has been cancelled."
-        : "A meeting in public on "
-            + meeting.startsAt().displayText()
-            + (meeting.attended()
-                ? "."
-                : ". Questions from the public must reach the partnership before it starts.");
+    if (meeting.cancelled()) {
+      return "This meeting has been cancelled.";
+    }
+    return "A meeting in public on "
+        + meeting.startsAt().displayText()
+        + (meeting.attended()
+            ? "."
+            : ". Questions from the public must reach the partnership before it starts.");
   }
 
   private List<String> minutes(Submission confirmed) {

@@ -10,6 +10,7 @@ import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.MeetingRecorders;
 
 /**
@@ -56,18 +57,7 @@ public record UpcomingBusiness(
                     !item.isTaken()
                         && (item.standing().isEmpty() || item.carriedFrom().isPresent()))
             .filter(item -> (reads || item.wasRaisedBy(request.person())) && views.isVisible(item))
-            .map(
-                item ->
-                    new Line(
-                        item.id(),
-                        reads
-                            ? item.details().title()
-                            : BusinessEvent.text(
-                                item.raised().orElseThrow().event(), BusinessEvent.TITLE),
-                        views.link(item).map(BusinessView.CaseLink::reference),
-                        item.meeting(),
-                        item.meeting().flatMap(agenda::startOf),
-                        reads))
+            .map(item -> line(item, agenda, views, reads))
             .toList();
     return new UpcomingBusiness(
         request.caller(),
@@ -75,5 +65,20 @@ public record UpcomingBusiness(
         lines,
         !request.caller().closed()
             && MeetingRecorders.mayRaiseItems(request.person(), views.authority()));
+  }
+
+  private static Line line(
+      BusinessItem item, BusinessAgenda agenda, BusinessViewBuilder views, boolean reads) {
+    String title =
+        reads
+            ? item.details().title()
+            : BusinessEvent.text(item.raised().orElseThrow().event(), BusinessEvent.TITLE);
+    return new Line(
+        item.id(),
+        title,
+        views.link(item).map(BusinessView.CaseLink::reference),
+        item.meeting(),
+        item.meeting().flatMap(agenda::startOf),
+        reads);
   }
 }

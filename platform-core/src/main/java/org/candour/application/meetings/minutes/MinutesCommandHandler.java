@@ -159,9 +159,11 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
 
   private void requireReadable() {
     Optional<MinutesView> unread =
-        views().of(Optional.empty()).filter(view -> view.confirms() && !view.readEnough());
+        views()
+            .of(Optional.empty())
+            .filter(view -> view.confirms() && !view.omissions().allowConfirmation());
     if (unread.isPresent()) {
-      List<String> undeclared = unread.get().undeclared();
+      List<String> undeclared = unread.get().omissions().undeclared();
       throw RollbackException.refused(
           Reason.integrity("minutes", "You cannot confirm minutes that you cannot read in full.")
               .withRemedy(

@@ -73,7 +73,7 @@ public final class MinutesPaper {
   public static String leftOut(MinutesView view) {
     return Plural.count(view.leftOut(), "item is", "items are")
         + " not shown because you "
-        + (view.undeclared().isEmpty()
+        + (view.omissions().undeclared().isEmpty()
             ? "do not have access."
             : "have not declared your interests.");
   }

@@ -7,6 +7,7 @@ import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -72,19 +73,21 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
       String meeting,
       MinutesCommand command,
       CommandOptions options) {
-    return runner.write(
+    return runner.onMeeting(
         user,
+        body,
+        meeting,
         command,
         options,
-        Optional.of(body + "/" + meeting),
-        context -> {
-          new MinutesCommandHandler(context, body, meeting).execute(command);
-          return new CommandRunner.Written<>(
-              new MinutesViewBuilder(context.request(), body, meeting)
-                  .of(Optional.empty())
-                  .orElseThrow(() -> RollbackException.notFound("minutes")),
-              meeting);
-        },
-        where -> view(user, body, where, Optional.empty()));
+        context -> apply(context, body, meeting, command),
+        () -> view(user, body, meeting, Optional.empty()));
+  }
+
+  private static MinutesView apply(
+      CommandContext context, String body, String meeting, MinutesCommand command) {
+    new MinutesCommandHandler(context, body, meeting).execute(command);
+    return new MinutesViewBuilder(context.request(), body, meeting)
+        .of(Optional.empty())
+        .orElseThrow(() -> RollbackException.notFound("minutes"));
   }
 }

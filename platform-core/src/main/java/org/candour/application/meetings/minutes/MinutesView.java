@@ -14,12 +14,9 @@ import org.candour.proof.ByteString;
  * @param confirmed the number of confirmed versions
  * @param sent the recipient and outcome; empty if the minutes have not been sent
  * @param back the reason they were returned, while they are being revised; otherwise empty
- * @param leftOut the number of items omitted because the viewer cannot access their cases
  * @param writes whether the viewer may edit the minutes
  * @param confirms whether the minutes await the viewer's confirmation
  * @param chairs the people who may confirm the minutes, if the viewer may send them
- * @param undeclared the references of the cases omitted until the viewer declares their interests
- * @param readEnough whether the viewer is shown enough of the minutes to confirm them
  */
 public record MinutesView(
     Caller caller,
@@ -33,16 +30,27 @@ public record MinutesView(
     Optional<Sending> sent,
     String back,
     List<MinutesPart> parts,
-    int leftOut,
+    Omissions omissions,
     boolean writes,
     boolean confirms,
-    List<Person> chairs,
-    List<String> undeclared,
-    boolean readEnough) {
+    List<Person> chairs) {
   public MinutesView {
     parts = List.copyOf(parts);
     chairs = List.copyOf(chairs);
-    undeclared = List.copyOf(undeclared);
+  }
+
+  /**
+   * The items that are left out because the viewer cannot access their cases.
+   *
+   * @param undeclared the references of the cases omitted until the viewer declares their interests
+   * @param allowConfirmation whether the viewer is still shown enough to confirm the minutes
+   */
+  public record Omissions(int count, List<String> undeclared, boolean allowConfirmation) {
+    static final Omissions NONE = new Omissions(0, List.of(), true);
+
+    public Omissions {
+      undeclared = List.copyOf(undeclared);
+    }
   }
 
   /** The status of the minutes. */
@@ -98,5 +106,18 @@ public record MinutesView(
 
   public Optional<MinutesPart> part(String id) {
     return parts.stream().filter(part -> part.id().equals(id)).findFirst();
+  }
+
+  /** Returns the number of items that the viewer is not shown. */
+  public int leftOut() {
+    return omissions.count();
+  }
+
+  /** Returns whether the viewer may start the next version from this one. */
+  public boolean canCorrect() {
+    return state == State.CONFIRMED
+        && version == confirmed
+        && caller.inBusinessUnit()
+        && !caller.closed();
   }
 }

@@ -60,11 +60,11 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
     Optional<Submission> submission =
         minutes.waiting().filter(sent -> sent.chair().equals(request.person()));
     boolean opensNext = submission.isPresent() || (request.caller().inBusinessUnit() && begun);
-    boolean comes =
+    boolean nextInProgress =
         confirmed.isEmpty()
             || !minutes.last().map(Submission::isConfirmed).orElse(false)
             || !texts().isEmpty();
-    int wanted = version.orElse(opensNext && comes ? next : confirmed.size());
+    int wanted = version.orElse(opensNext && nextInProgress ? next : confirmed.size());
     if (version.isPresent() && (wanted < 1 || wanted > next || (wanted == next && !opensNext))) {
       return Optional.empty();
     }
@@ -187,16 +187,14 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
       int confirmed,
       State state,
       Optional<Submission> sent,
-      Optional<ChairResponse> back,
+      Optional<ChairResponse> returned,
       List<MinutesPart> parts) {
     boolean writes =
         version > confirmed
             && request.caller().inBusinessUnit()
             && !request.caller().closed()
             && !awaitsCaller(sent, state);
-    int leftOut =
-        version == 0 ? 0 : leftOut(generator, parts.stream().map(MinutesPart::id).toList());
-    List<String> undeclared = leftOut == 0 ? List.of() : undeclared(generator);
+
     return new MinutesView(
         request.caller(),
         body,
@@ -207,20 +205,28 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         confirmed,
         state,
         sent.map(submission -> sending(submission, generator)),
-        back.map(answer -> comment(answer, generator)).orElse(""),
+        returned.map(answer -> comment(answer, generator)).orElse(""),
         parts,
-        leftOut,
+        version == 0 ? MinutesView.Omissions.NONE : omissions(generator, parts),
         writes,
         awaitsCaller(sent, state),
-        writes ? chairs(generator) : List.of(),
+        writes ? chairs(generator) : List.of());
+  }
+
+  private MinutesView.Omissions omissions(MinutesGenerator generator, List<MinutesPart> parts) {
+    int leftOut = leftOut(generator, parts.stream().map(MinutesPart::id).toList());
+    if (leftOut == 0) {
+      return MinutesView.Omissions.NONE;
+    }
+    List<String> undeclared = undeclared(generator);
+    int items =
+        generator.meeting().items().size()
+            + generator.business().items().size()
+            + generator.business().hidden();
+    return new MinutesView.Omissions(
+        leftOut,
         undeclared,
-        leftOut == 0
-            || (undeclared.isEmpty()
-                && leftOut
-                    < generator.meeting().items().size()
-                        + generator.business().items().size()
-                        + generator.business().hidden()
-                && everyMemberHasAConflict(generator)));
+        undeclared.isEmpty() && leftOut < items && everyMemberHasAConflict(generator));
   }
 
   private List<String> undeclared(MinutesGenerator generator) {

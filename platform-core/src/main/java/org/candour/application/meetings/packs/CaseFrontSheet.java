@@ -113,12 +113,13 @@ record CaseFrontSheet(
             .filter(member -> member.inHousehold() == inHousehold)
             .map(view.family()::nameWithRelationship)
             .toList();
+    if (members.isEmpty()) {
+      return Optional.empty();
+    }
     int more = members.size() - MAX_HOUSEHOLD;
-    return members.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
-                + (more > 0 ? ", and " + more + " more" : ""));
+    return Optional.of(
+        members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
+            + (more > 0 ? ", and " + more + " more" : ""));
   }
 
   private FrontSection incident(List<KnownEntry> entries) {
@@ -183,7 +184,7 @@ record CaseFrontSheet(
         .map(
             step ->
                 new FrontSection(
-                    steps.size() == 1 ? "Returns" : "Returns: " + step.step().name(),
+                    steps.size() > 1 ? "Returns: " + step.step().name() : "Returns",
                     false,
                     step.agencies().stream()
                         .map(agency -> returnOf(step, agency, entries, places))

@@ -75,13 +75,19 @@ final class FrontSheet {
             ? ""
             : " to " + LondonTime.formatTime(details.end(view.status().startsAt().start()));
     lines.add(new Line("Date and time", view.status().startsAt().displayText() + until));
-    String online =
-        details.link().isEmpty() ? "" : details.place().isEmpty() ? "Online" : " and online";
-    if (!(details.place() + online).isEmpty()) {
-      lines.add(new Line("Place", details.place() + online));
+    String place = place(details);
+    if (!place.isEmpty()) {
+      lines.add(new Line("Place", place));
     }
     chairs(meeting.whenPacked(), view).forEach(chair -> lines.add(new Line("Chair", chair)));
     return new FrontSection("Meeting", false, lines);
+  }
+
+  private static String place(MeetingDetails details) {
+    if (details.link().isEmpty()) {
+      return details.place();
+    }
+    return details.place().isEmpty() ? "Online" : details.place() + " and online";
   }
 
   /** Names the recorded or expected chair, or else gives the policy's rule. */

@@ -29,10 +29,6 @@ public record PackCover(
     frontSheet = List.copyOf(frontSheet);
   }
 
-  public PackCover(String title, String marking, String number, List<Passage> passages) {
-    this(title, marking, number, passages, List.of());
-  }
-
   /** Returns the name of a pack, counting from 1. */
   public static String name(int number) {
     return number == 1 ? "The pack" : "Late papers " + (number - 1);

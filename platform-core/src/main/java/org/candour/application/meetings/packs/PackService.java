@@ -17,6 +17,8 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
@@ -64,7 +66,7 @@ public class PackService {
 
   private static PackListView list(RequestContext request, PackTarget target, PackContent content) {
     List<PackRow> rows = rows(request, target, content);
-    boolean makes = mayCreate(request);
+    boolean canCreate = canCreate(request.caller());
     content
         .inCase()
         .ifPresent(
@@ -77,8 +79,8 @@ public class PackService {
         content.atMeeting(),
         content.title(),
         rows.stream().map(row -> line(request, row)).toList(),
-        makes ? newParts(content, rows).size() : 0,
-        makes);
+        canCreate ? newParts(content, rows).size() : 0,
+        canCreate);
   }
 
   private static PackListView.Line line(RequestContext request, PackRow row) {
@@ -92,8 +94,9 @@ public class PackService {
         row.sent());
   }
 
-  private static boolean mayCreate(RequestContext request) {
-    return request.caller().inBusinessUnit() && !request.caller().closed();
+  /** Whether the user may create packs and add late papers. */
+  public static boolean canCreate(Caller caller) {
+    return caller.canManageMeetings() && !caller.closed();
   }
 
   private static List<PackRow> rows(
@@ -127,7 +130,7 @@ public class PackService {
   private static Optional<Outcome<PackListView>> startPack(
       RequestContext request, PackTarget target, PackContent content) {
     List<PackRow> before = rows(request, target, content);
-    if (!mayCreate(request)) {
+    if (!canCreate(request.caller())) {
       return refused(
           "Only the business unit can create a pack.",
           "Ask them to create it or to add late papers.");
@@ -179,7 +182,7 @@ public class PackService {
   }
 
   /** Returns how far a meeting's papers have got. The caller has already opened the meeting. */
-  public PackStatus status(TenantUser user, PackTarget.OfMeeting of) {
+  public PackStatus status(TenantUser user, PackTarget.OfMeeting target) {
     return queries
         .read(
             user,
@@ -188,40 +191,44 @@ public class PackService {
                     request
                         .tx()
                         .repository(PackRepository.class)
-                        .of(request.partnership(), Ids.ofBody(of.body()), of.about())))
+                        .of(request.partnership(), Ids.ofBody(target.body()), target.about())))
         .orElse(PackStatus.NONE);
   }
 
   /** Returns what sending a meeting's pack would do. Empty for users outside the business unit. */
-  public Optional<PackDispatch> dispatch(TenantUser user, PackTarget.OfMeeting of) {
-    return query(user, of, request -> sender(request, of).map(PackSender::preview));
+  public Optional<PackDispatch> dispatch(TenantUser user, PackTarget.OfMeeting target) {
+    return query(user, target, request -> sender(request, target).map(PackSender::preview));
   }
 
   /** Sends a meeting's finished packs to its members, and returns the state afterwards. */
   public Outcome<PackDispatch> send(
       TenantUser user,
-      PackTarget.OfMeeting of,
+      PackTarget.OfMeeting target,
       PackCommand.SendPack command,
       CommandOptions options) {
-    return runner.write(
+    return runner.onMeeting(
         user,
+        target.body(),
+        target.meeting(),
         command,
         options,
-        Optional.of(of.about()),
-        context -> {
-          sender(context.request(), of)
-              .orElseThrow(() -> RollbackException.notFound("pack"))
-              .send(context, command.answers());
-          return new CommandRunner.Written<>(
-              sender(context.request(), of).orElseThrow().preview(), of.meeting());
-        },
-        meeting -> dispatch(user, of));
+        context -> send(context, target, command),
+        () -> dispatch(user, target));
   }
 
-  private static Optional<PackSender> sender(RequestContext request, PackTarget.OfMeeting of) {
+  private static PackDispatch send(
+      CommandContext context, PackTarget.OfMeeting target, PackCommand.SendPack command) {
+    sender(context.request(), target)
+        .orElseThrow(() -> RollbackException.notFound("pack"))
+        .send(context, command.answers());
+    return sender(context.request(), target).orElseThrow().preview();
+  }
+
+  private static Optional<PackSender> sender(RequestContext request, PackTarget.OfMeeting target) {
     return request.caller().inBusinessUnit()
-        ? PackContent.of(request, of, request.now())
-            .map(content -> new PackSender(request, of, content, rows(request, of, content)))
+        ? PackContent.of(request, target, request.now())
+            .map(
+                content -> new PackSender(request, target, content, rows(request, target, content)))
         : Optional.empty();
   }
 
@@ -288,30 +295,28 @@ public class PackService {
    */
   public Optional<PackView> note(
       TenantUser user, PackTarget target, int number, String key, String text) {
-    return withPack(user, target, number, views -> noted(views, key, text)).flatMap(noted -> noted);
+    return withPack(user, target, number, views -> saveNote(views, key, text))
+        .flatMap(view -> view);
   }
 
-  private static Optional<PackView> noted(PackViewBuilder views, String key, String text) {
+  private static Optional<PackView> saveNote(PackViewBuilder views, String key, String text) {
     RequestContext request = views.request();
-    return views.all().parts().stream()
-        .filter(part -> part.key().equals(key) && !part.caseId().isEmpty())
-        .filter(part -> !request.caller().closed())
-        .findFirst()
-        .map(
-            part -> {
-              request
-                  .tx()
-                  .repository(NoteRepository.class)
-                  .put(
-                      request.partnership(),
-                      new OwnNoteRow(
-                          part.caseId(),
-                          request.person(),
-                          PackViewBuilder.noteKey(part),
-                          request.now(),
-                          ByteString.utf8(text.strip())));
-              return views.viewAndLog();
-            });
+    Optional<PackedPart> found =
+        views.all().parts().stream()
+            .filter(part -> part.key().equals(key) && !part.caseId().isEmpty())
+            .findFirst();
+    if (found.isEmpty() || request.caller().closed()) {
+      return Optional.empty();
+    }
+    OwnNoteRow note =
+        new OwnNoteRow(
+            found.get().caseId(),
+            request.person(),
+            PackViewBuilder.noteKey(found.get()),
+            request.now(),
+            ByteString.utf8(text.strip()));
+    request.tx().repository(NoteRepository.class).put(request.partnership(), note);
+    return Optional.of(views.viewAndLog());
   }
 
   /** A query on an existing pack. */

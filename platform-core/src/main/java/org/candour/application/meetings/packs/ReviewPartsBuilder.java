@@ -21,7 +21,7 @@ import org.candour.engine.assessment.StepStatus.State;
  * Builds the parts of a pack for one review: the referral and answers in policy order, then the
  * chronology, then the files.
  */
-record ReviewPartsBuilder(PackReviewSnapshot of) {
+record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
 
   /**
    * Returns all the parts.
@@ -30,11 +30,11 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
    */
   List<PackedPart> all(List<FileView> files) {
     List<PackedPart> parts = new ArrayList<>();
-    answered(Paper.REFERRAL, of.review().type().referral().rule()).forEach(parts::add);
-    of.review().type().steps().stream()
+    answered(Paper.REFERRAL, snapshot.review().type().referral().rule()).forEach(parts::add);
+    snapshot.review().type().steps().stream()
         .filter(step -> !isBlind(step.id()))
         .forEach(step -> answered(step.id(), step.rule()).forEach(parts::add));
-    new MergedChronology(of).all().forEach(parts::add);
+    new MergedChronology(snapshot).all().forEach(parts::add);
     files.stream()
         .filter(file -> file.of().map(ReviewStepKey::review).map(this::isThisReview).orElse(true))
         .flatMap(file -> file(file).stream())
@@ -43,7 +43,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   }
 
   private boolean isThisReview(String review) {
-    return review.equals(of.review().review());
+    return review.equals(snapshot.review().review());
   }
 
   /**
@@ -51,13 +51,14 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
    * are complete.
    */
   private boolean isBlind(String step) {
-    return of.review().type().blind().entrySet().stream()
+    return snapshot.review().type().blind().entrySet().stream()
         .flatMap(pair -> pair.getValue().stream().map(other -> List.of(pair.getKey(), other)))
         .anyMatch(pair -> pair.contains(step) && !pair.stream().allMatch(this::isFinished));
   }
 
   private boolean isFinished(String step) {
-    return of.review()
+    return snapshot
+        .review()
         .step(step)
         .filter(
             stepStatus -> stepStatus.state() == State.MET || stepStatus.state() == State.NOT_ASKED)
@@ -65,16 +66,17 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   }
 
   private Stream<PackedPart> answered(String step, Rule rule) {
-    List<String> agencies = List.copyOf(of.view().framework().knownAgencies());
-    return Engine.paperSources(of.view().history(), of.review(), drawnFrom(step, rule), of.made())
+    List<String> agencies = List.copyOf(snapshot.view().framework().knownAgencies());
+    return Engine.paperSources(
+            snapshot.view().history(), snapshot.review(), drawnFrom(step, rule), snapshot.made())
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
-            drawn ->
-                !of.view().partly().contains(drawn.sequence())
-                    || of.takenBack().contains(drawn.sequence()))
+            source ->
+                !snapshot.view().partly().contains(source.sequence())
+                    || snapshot.takenBack().contains(source.sequence()))
         .sorted(
             Comparator.comparing(
-                drawn -> drawn.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))
+                source -> source.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))
         .map(this::answered)
         .filter(
             part ->
@@ -87,11 +89,11 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
         "pack",
         "",
         rule,
-        of.review().type().id(),
+        snapshot.review().type().id(),
         List.of(step),
         List.of(),
         Optional.empty(),
-        new MergedChronology(of)
+        new MergedChronology(snapshot)
             .mergingPapers()
             .map(PaperStatus::paper)
             .filter(paper -> paper.drawnFrom().contains(step))
@@ -99,48 +101,52 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
             .flatMap(Paper::merges));
   }
 
-  private PackedPart answered(PaperSource drawn) {
-    String name =
-        drawn.step().equals(Paper.REFERRAL)
-            ? "The referral"
-            : isNilReturn(drawn) ? "Nil return" : drawn.stepName();
-    boolean back = of.takenBack().contains(drawn.sequence());
+  private PackedPart answered(PaperSource source) {
+    String name = name(source);
+    boolean withdrawn = snapshot.takenBack().contains(source.sequence());
     List<Passage> passages = new ArrayList<>();
-    if (back) {
+    if (withdrawn) {
       passages.add(new Passage.Words("This was withdrawn after the pack was created."));
     } else {
-      drawn.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
-      drawn.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.text())));
+      source.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
+      source.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.text())));
     }
-    return of.part(
-        Long.toString(drawn.sequence())
-            + Optional.ofNullable(of.corrected().get(drawn.sequence()))
+    return snapshot.part(
+        Long.toString(source.sequence())
+            + Optional.ofNullable(snapshot.corrected().get(source.sequence()))
                 .map(at -> "." + at)
                 .orElse(""),
-        drawn.agency().map(id -> of.agency(id) + ": " + name).orElse(name),
-        drawn.happened().displayText()
-            + (of.corrected().containsKey(drawn.sequence()) ? ", since corrected" : ""),
-        back ? "back" : "",
+        source.agency().map(id -> snapshot.agency(id) + ": " + name).orElse(name),
+        source.happened().displayText()
+            + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
+        withdrawn ? "back" : "",
         passages);
   }
 
-  private boolean isNilReturn(PaperSource drawn) {
-    return drawn.agency().isPresent()
-        && of.review().type().step(drawn.step()).orElse(null) instanceof Step.Obligation duty
-        && drawn.outcome().filter(duty::isNilReturn).isPresent();
+  private String name(PaperSource source) {
+    if (source.step().equals(Paper.REFERRAL)) {
+      return "The referral";
+    }
+    return isNilReturn(source) ? "Nil return" : source.stepName();
+  }
+
+  private boolean isNilReturn(PaperSource source) {
+    return source.agency().isPresent()
+        && snapshot.review().type().step(source.step()).orElse(null) instanceof Step.Obligation duty
+        && source.outcome().filter(duty::isNilReturn).isPresent();
   }
 
   /** Returns the version of the file that was the newest when the pack was created. */
   private Optional<PackedPart> file(FileView newest) {
     return Stream.concat(Stream.of(newest), newest.earlier().stream())
-        .filter(file -> !file.attached().isAfter(of.made()))
+        .filter(file -> !file.attached().isAfter(snapshot.made()))
         .findFirst()
         .filter(file -> file.state() == FileView.State.OPENS)
         .map(
             file ->
-                of.part(
+                snapshot.part(
                     file,
-                    file.agency().map(id -> of.agency(id) + ", attached ").orElse("Attached ")
+                    file.agency().map(id -> snapshot.agency(id) + ", attached ").orElse("Attached ")
                         + LondonTime.format(file.attached())));
   }
 }

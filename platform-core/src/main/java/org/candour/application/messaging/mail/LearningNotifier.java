@@ -105,25 +105,26 @@ public record LearningNotifier(MailEnqueuer context) {
     return journal
         .bulletin(id)
         .filter(bulletin -> kind == MailKind.YOURS || bulletin.awaits(agency))
-        .map(
-            bulletin ->
-                item(
-                    kind,
-                    bulletin.editions() > 1 && kind == MailKind.YOURS
-                        ? "A learning bulletin has been corrected"
-                        : "Learning bulletin to share with your staff",
-                    "We have sent every agency a learning bulletin. Please brief your staff on it"
-                        + (bulletin.awaits(agency)
-                            ? ", then tell us who was briefed and when."
-                            : "."),
-                    "Read the bulletin",
-                    id))
+        .map(bulletin -> bulletinItem(kind, id, bulletin.editions() > 1, bulletin.awaits(agency)))
         .or(
             () ->
                 journal
                     .meeting(id)
                     .filter(meeting -> kind == MailKind.YOURS || meeting.awaits(agency))
                     .flatMap(meeting -> render(kind, meeting, agency)));
+  }
+
+  private static MailItem bulletinItem(
+      MailKind kind, String id, boolean corrected, boolean awaitsBriefing) {
+    return item(
+        kind,
+        corrected && kind == MailKind.YOURS
+            ? "A learning bulletin has been corrected"
+            : "Learning bulletin to share with your staff",
+        "We have sent every agency a learning bulletin. Please brief your staff on it"
+            + (awaitsBriefing ? ", then tell us who was briefed and when." : "."),
+        "Read the bulletin",
+        id);
   }
 
   private static Optional<MailItem> render(MailKind kind, LearningMeeting meeting, String agency) {
@@ -153,25 +154,29 @@ public record LearningNotifier(MailEnqueuer context) {
               "See the invitation",
               meeting.id()));
     }
+    if (!meeting.awaits(agency)) {
+      return Optional.empty();
+    }
+    if (meeting.wasMissedBy(agency)) {
+      return Optional.of(
+          item(
+              kind,
+              "Your agency was not represented: learning event, " + day,
+              "No one from your agency attended "
+                  + event
+                  + ". Please ask us for the learning, and tell us when you have briefed your staff.",
+              "See the event",
+              meeting.id()));
+    }
     return Optional.of(
-            meeting.wasMissedBy(agency)
-                ? item(
-                    kind,
-                    "Your agency was not represented: learning event, " + day,
-                    "No one from your agency attended "
-                        + event
-                        + ". Please ask us for the learning, and tell us when you have briefed your staff.",
-                    "See the event",
-                    meeting.id())
-                : item(
-                    kind,
-                    "Share the learning from the event of " + day,
-                    "Thank you for taking part in "
-                        + event
-                        + ". Please share the learning in your agency, then tell us who was briefed and when.",
-                    "Confirm your briefing",
-                    meeting.id()))
-        .filter(item -> meeting.awaits(agency));
+        item(
+            kind,
+            "Share the learning from the event of " + day,
+            "Thank you for taking part in "
+                + event
+                + ". Please share the learning in your agency, then tell us who was briefed and when.",
+            "Confirm your briefing",
+            meeting.id()));
   }
 
   private static MailItem item(

@@ -36,12 +36,7 @@ record MailComposer(MailEnqueuer context) {
     }
     MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
     if (TeamMailboxNotifier.handles(first) || SurveyLinkIssuer.handles(first)) {
-      Optional<RenderedMail> copy =
-          isExpired(first)
-              ? Optional.empty()
-              : SurveyLinkIssuer.handles(first)
-                  ? new SurveyLinkIssuer(context).render(first, framework, sender)
-                  : new TeamMailboxNotifier(context).render(first, framework, sender);
+      Optional<RenderedMail> copy = toNonUser(first, framework, sender);
       if (copy.isEmpty()) {
         end(rows, OutboxRow.State.DROPPED, "");
       }
@@ -94,8 +89,20 @@ record MailComposer(MailEnqueuer context) {
                 joinLink.map(IssuedInvitationLink::path)));
   }
 
+  /**
+   * Renders a survey link or a team mailbox's copy, neither of which goes to a user's own address.
+   */
+  private Optional<RenderedMail> toNonUser(OutboxRow row, Framework framework, MailSender sender) {
+    if (isExpired(row)) {
+      return Optional.empty();
+    }
+    return SurveyLinkIssuer.handles(row)
+        ? new SurveyLinkIssuer(context).render(row, framework, sender)
+        : new TeamMailboxNotifier(context).render(row, framework, sender);
+  }
+
   private Optional<OutboxRow> current(OutboxRow row, MailKind kind) {
-    return Optional.of(row).filter(it -> MailKind.of(it.kind()) == kind && !isExpired(it));
+    return MailKind.of(row.kind()) == kind && !isExpired(row) ? Optional.of(row) : Optional.empty();
   }
 
   private void end(List<OutboxRow> rows, OutboxRow.State state, String reason) {

@@ -16,6 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
@@ -81,10 +82,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (ActionNotifier.isAction(row.about())) {
       return action(row, caseRow, loaded);
     }
-    CaseFile caseFile = loaded.caseFile();
-    Assessment assessment = loaded.assessment();
-    PersonId person = row.person();
-    if (!Engine.checkAccess(caseFile, assessment, person).open()) {
+    if (!Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open()) {
       return Optional.empty();
     }
     if (SurveyResultsNotifier.handles(row.about())) {
@@ -105,36 +103,46 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (PrivateNote.isNoteKey(row.about())) {
       return privateTask(row, caseRow);
     }
+    return stepTask(row, caseRow, loaded);
+  }
+
+  /** Words a step that is still the task of the recipient, or of a colleague whom they cover. */
+  private Optional<MailItem> stepTask(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
+    MailKind kind = MailKind.of(row.kind());
+    CaseFile caseFile = loaded.caseFile();
+    Assessment assessment = loaded.assessment();
+    PersonId person = row.person();
     Authority authority = authority(caseFile);
     VisibleCase visible = Engine.visibleTo(caseFile, assessment, person);
     boolean mustDeclare = !visible.toDeclare().isEmpty();
-    return PendingTask.in(assessment).stream()
-        .filter(task -> task.code().equals(row.about()))
-        .filter(task -> kind == MailKind.AGENDA || !task.atMeeting(assessment))
-        .filter(
-            task ->
-                context.isFor(
-                    person, assignee -> task.isFor(assignee, caseFile, authority, assessment)))
-        .filter(
-            task ->
-                mustDeclare
-                    || visible
-                        .assessment()
-                        .review(task.review())
-                        .flatMap(review -> review.step(task.step()))
-                        .isPresent())
-        .findFirst()
-        .flatMap(
-            task ->
-                assessment
-                    .review(task.review())
-                    .flatMap(review -> task(kind, task, review, caseRow.reference()))
-                    .map(item -> mustDeclare ? item.withDeclarationFirst() : item)
-                    .map(
-                        item ->
-                            task.isFor(person, caseFile, authority, assessment)
-                                ? item
-                                : item.withOpening(COVER)));
+    Optional<PendingTask> found =
+        PendingTask.in(assessment).stream()
+            .filter(task -> task.code().equals(row.about()))
+            .filter(task -> kind == MailKind.AGENDA || !task.atMeeting(assessment))
+            .filter(
+                task ->
+                    context.isFor(
+                        person, assignee -> task.isFor(assignee, caseFile, authority, assessment)))
+            .filter(task -> mustDeclare || isVisible(task, visible))
+            .findFirst();
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    PendingTask task = found.get();
+    boolean covering = !task.isFor(person, caseFile, authority, assessment);
+    return assessment
+        .review(task.review())
+        .flatMap(review -> task(kind, task, review, caseRow.reference()))
+        .map(item -> mustDeclare ? item.withDeclarationFirst() : item)
+        .map(item -> covering ? item.withOpening(COVER) : item);
+  }
+
+  private static boolean isVisible(PendingTask task, VisibleCase visible) {
+    return visible
+        .assessment()
+        .review(task.review())
+        .flatMap(review -> review.step(task.step()))
+        .isPresent();
   }
 
   /** Words a task for a recipient who is not a user, if it is still outstanding. */
@@ -223,32 +231,30 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     Predicate<PersonId> hasAccess =
         person -> Engine.checkAccess(caseFile, loaded.assessment(), person).open();
     String number = ActionNotifier.number(row.about());
-    return loaded
-        .assessment()
-        .plan()
-        .action(ActionNotifier.action(row.about()))
-        .filter(action -> action.state().isOpen())
-        .flatMap(
-            action -> {
-              Predicate<PersonId> isOwner =
-                  person -> owners.isAssignedTo(person, action, hasAccess.test(person));
-              MailItem item =
-                  dueOn(action.by(), row, caseRow)
-                      .task(
-                          "Complete action " + number,
-                          MailItem.Link.to(
-                              "Read the action and record your progress",
-                              "cases",
-                              caseRow.reference(),
-                              "actions",
-                              number));
-              if (isOwner.test(row.person())) {
-                return Optional.of(item);
-              }
-              return hasAccess.test(row.person()) && context.isFor(row.person(), isOwner)
-                  ? Optional.of(item.withOpening(COVER))
-                  : Optional.empty();
-            });
+    Optional<ActionStatus> found =
+        loaded.assessment().plan().action(ActionNotifier.action(row.about()));
+    if (found.isEmpty() || !found.get().state().isOpen()) {
+      return Optional.empty();
+    }
+    ActionStatus action = found.get();
+    Predicate<PersonId> isOwner =
+        person -> owners.isAssignedTo(person, action, hasAccess.test(person));
+    MailItem item =
+        dueOn(action.by(), row, caseRow)
+            .task(
+                "Complete action " + number,
+                MailItem.Link.to(
+                    "Read the action and record your progress",
+                    "cases",
+                    caseRow.reference(),
+                    "actions",
+                    number));
+    if (isOwner.test(row.person())) {
+      return Optional.of(item);
+    }
+    return hasAccess.test(row.person()) && context.isFor(row.person(), isOwner)
+        ? Optional.of(item.withOpening(COVER))
+        : Optional.empty();
   }
 
   /** Words an open task that the recipient set for themselves, without its text. */

@@ -42,23 +42,20 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
 
   /** Changes the caller's email preference or retries a failed email. */
   public Outcome<MailView> execute(TenantUser user, MailCommand command, CommandOptions options) {
-    return runner.write(
-        user,
-        command,
-        options,
-        Optional.empty(),
-        context -> {
-          if (command instanceof MailCommand.ChooseMail chooseMail) {
-            context
-                .tx()
-                .repository(OutboxRepository.class)
-                .setDailyDigest(user.partnership(), user.person(), chooseMail.daily());
-          } else {
-            retry(context, (MailCommand.SendAgain) command);
-          }
-          return new CommandRunner.Written<>(new MailViewBuilder(context.request()).view(), "mail");
-        },
-        where -> view(user));
+    return runner.onPartnership(
+        user, "mail", command, options, context -> apply(context, command), () -> view(user));
+  }
+
+  private static MailView apply(CommandContext context, MailCommand command) {
+    if (command instanceof MailCommand.ChooseMail chooseMail) {
+      context
+          .tx()
+          .repository(OutboxRepository.class)
+          .setDailyDigest(context.partnership(), context.person(), chooseMail.daily());
+    } else {
+      retry(context, (MailCommand.SendAgain) command);
+    }
+    return new MailViewBuilder(context.request()).view();
   }
 
   /**

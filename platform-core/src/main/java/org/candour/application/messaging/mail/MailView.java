@@ -10,7 +10,7 @@ import org.candour.domain.tenancy.PersonId;
  *
  * @param address the user's own address; empty if unknown
  * @param daily whether the user gets a daily digest
- * @param inBusinessUnit whether the user is in the business unit
+ * @param canManageDelivery whether the user may see and resend undelivered emails
  * @param notSent the undelivered emails, newest first; empty for other users
  * @param unreached the people with a current role but no address, sorted by name; empty for other
  *     users
@@ -18,7 +18,7 @@ import org.candour.domain.tenancy.PersonId;
 public record MailView(
     Optional<String> address,
     boolean daily,
-    boolean inBusinessUnit,
+    boolean canManageDelivery,
     List<NotSent> notSent,
     List<Unreached> unreached) {
   public MailView {

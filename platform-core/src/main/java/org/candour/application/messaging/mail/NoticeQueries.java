@@ -140,12 +140,12 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
             since ->
                 new Sending(
                     since,
-                    who(rows, row -> row.state() == State.WAITING),
-                    who(rows, row -> row.state() == State.FAILED)));
+                    recipients(rows, row -> row.state() == State.WAITING),
+                    recipients(rows, row -> row.state() == State.FAILED)));
   }
 
-  private List<Person> who(List<OutboxRow> rows, Predicate<OutboxRow> which) {
-    return named(rows.stream().filter(which).map(OutboxRow::person).toList());
+  private List<Person> recipients(List<OutboxRow> rows, Predicate<OutboxRow> condition) {
+    return named(rows.stream().filter(condition).map(OutboxRow::person).toList());
   }
 
   private List<Person> named(Collection<PersonId> people) {

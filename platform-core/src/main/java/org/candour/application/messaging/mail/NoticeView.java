@@ -15,7 +15,8 @@ import org.candour.domain.time.EventTime;
  * @param to the email recipients
  * @param without the intended recipients who have no work email address
  * @param byHand descriptions of the other recipients, who must be notified manually
- * @param asks whether recording the step requires answers, so that an email cannot complete it
+ * @param needsAnswers whether recording the step requires answers, so that an email cannot complete
+ *     it
  * @param sending the delivery progress, while sending is under way
  * @param told the earlier recipients, if others remain to be notified
  */
@@ -27,7 +28,7 @@ public record NoticeView(
     List<Person> to,
     List<Person> without,
     List<String> byHand,
-    boolean asks,
+    boolean needsAnswers,
     Optional<Sending> sending,
     Optional<Notified> told) {
   public NoticeView {
@@ -64,7 +65,7 @@ public record NoticeView(
   }
 
   public boolean canBeSent() {
-    return !to.isEmpty() && !asks && sending.isEmpty();
+    return !to.isEmpty() && !needsAnswers && sending.isEmpty();
   }
 
   /** Returns the names of the recipients who must be notified other than by email. */

@@ -63,41 +63,46 @@ public record OutboxDelivery(Store store, InstantSource clock) {
    * @return the time of the next retry; empty if manual action is needed
    */
   public Optional<Instant> markFailed(
-      PartnershipId partnership, String id, String why, boolean permanent) {
-    return markFailed(partnership, id, why, permanent, Duration.ZERO);
+      PartnershipId partnership, String id, String reason, boolean permanent) {
+    return markFailed(partnership, id, reason, permanent, Duration.ZERO);
   }
 
   /** Records a failed delivery whose retry must wait at least this long. */
   public Optional<Instant> markFailed(
-      PartnershipId partnership, String id, String why, boolean permanent, Duration wait) {
+      PartnershipId partnership, String id, String reason, boolean permanent, Duration wait) {
     return store.inIdempotentTransaction(
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
           Optional<Instant> next =
-              permanent
-                  ? Optional.empty()
-                  : tx.repository(OutboxRepository.class).of(partnership, id).stream()
-                      .findFirst()
-                      .flatMap(row -> RetrySchedule.next(row, now))
-                      .map(due -> due.isBefore(now.plus(wait)) ? now.plus(wait) : due);
+              permanent ? Optional.empty() : nextAttempt(tx, partnership, id, now, wait);
           next.ifPresentOrElse(
-              then -> tx.repository(OutboxRepository.class).retryLater(partnership, id, why, then),
-              () -> end(tx, partnership, id, OutboxRow.State.FAILED, why, now));
+              then ->
+                  tx.repository(OutboxRepository.class).retryLater(partnership, id, reason, then),
+              () -> end(tx, partnership, id, OutboxRow.State.FAILED, reason, now));
           return next;
         });
+  }
+
+  private static Optional<Instant> nextAttempt(
+      Store.Tx tx, PartnershipId partnership, String id, Instant now, Duration wait) {
+    Instant earliest = now.plus(wait);
+    return tx.repository(OutboxRepository.class).of(partnership, id).stream()
+        .findFirst()
+        .flatMap(row -> RetrySchedule.next(row, now))
+        .map(due -> due.isBefore(earliest) ? earliest : due);
   }
 
   private static void end(
       Store.Tx tx,
       PartnershipId partnership,
       String id,
-      OutboxRow.State how,
-      String why,
+      OutboxRow.State state,
+      String reason,
       Instant now) {
     List<String> ids =
         tx.repository(OutboxRepository.class).of(partnership, id).stream()
             .map(OutboxRow::id)
             .toList();
-    tx.repository(OutboxRepository.class).end(partnership, ids, how, why, now);
+    tx.repository(OutboxRepository.class).end(partnership, ids, state, reason, now);
   }
 }

@@ -8,6 +8,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -30,9 +31,7 @@ record PolicyRecipientMailRenderer(
       return Optional.empty();
     }
     Optional<MailItem> item =
-        MailKind.of(row.kind()) == MailKind.NOTICE
-            ? notice()
-            : ActionNotifier.isAction(row.about()) ? overdueAction() : overdueTask();
+        MailKind.of(row.kind()) == MailKind.NOTICE ? notice() : overdueAlert();
     return hasAccess() && mustDeclare() ? item.map(MailItem::withDeclarationFirst) : item;
   }
 
@@ -143,11 +142,14 @@ record PolicyRecipientMailRenderer(
           ? "You still have a task to complete in this case."
           : "You do not need to do anything further.";
     }
-    return (actionsDue.size() == 1
-            ? "Your agency has 1 action, due on "
-            : "Your agency has " + actionsDue.size() + " actions. The first is due on ")
+    return "Your agency has "
+        + Plural.count(actionsDue.size(), "action, due on ", "actions. The first is due on ")
         + MailDates.brief(actionsDue.get(0))
         + ".";
+  }
+
+  private Optional<MailItem> overdueAlert() {
+    return ActionNotifier.isAction(row.about()) ? overdueAction() : overdueTask();
   }
 
   private Optional<MailItem> overdueTask() {

@@ -1,8 +1,10 @@
 package org.candour.application.messaging.mail;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.Ids;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -29,27 +31,28 @@ public record PublicMeetingNotifier(MailEnqueuer context) {
     String[] parts = row.about().split("/", -1);
     String body = parts[1];
     String meeting = parts[2];
-    return new BusinessAgenda(
-            body,
-            context.data().journal(JournalSubject.ofBody(body), row.subject()).entries(),
-            context.data().history())
-        .checker(meeting)
-        .filter(row.person()::equals)
-        .flatMap(checker -> context.tx().meetings().find(context.partnership(), body, meeting))
-        .map(
-            found ->
-                MailItem.of(
-                    MailKind.YOURS,
-                    "Action needed: Confirm what is published for the meeting on "
-                        + MailDates.brief(found.starts().day()),
-                    "The public part of the meeting on "
-                        + MailDates.full(found.starts().day())
-                        + " needs a second person to check it.",
-                    MailItem.Link.to(
-                        "Read it, then confirm and publish it",
-                        "meetings",
-                        body,
-                        meeting,
-                        "public")));
+    List<JournalEntry> journal =
+        context.data().journal(JournalSubject.ofBody(body), row.subject()).entries();
+    Optional<PersonId> checker =
+        new BusinessAgenda(body, journal, context.data().history()).checker(meeting);
+    if (!checker.equals(Optional.of(row.person()))) {
+      return Optional.empty();
+    }
+    return context
+        .tx()
+        .meetings()
+        .find(context.partnership(), body, meeting)
+        .map(found -> item(body, meeting, found.starts().day()));
+  }
+
+  private static MailItem item(String body, String meeting, LocalDate day) {
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: Confirm what is published for the meeting on " + MailDates.brief(day),
+        "The public part of the meeting on "
+            + MailDates.full(day)
+            + " needs a second person to check it.",
+        MailItem.Link.to(
+            "Read it, then confirm and publish it", "meetings", body, meeting, "public"));
   }
 }

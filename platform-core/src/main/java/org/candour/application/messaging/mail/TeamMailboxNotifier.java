@@ -54,32 +54,32 @@ record TeamMailboxNotifier(MailEnqueuer context) {
 
   /** Renders the email. Empty if the return is no longer outstanding or the mailbox is gone. */
   Optional<RenderedMail> render(OutboxRow row, Framework framework, MailSender sender) {
-    return organisation(row.about())
-        .filter(organisation -> organisation.mailbox().isPresent())
-        .flatMap(
-            organisation ->
-                new MailItemRenderer(context, sender)
-                    .outstandingTask(row, row.about().substring(PREFIX.length()))
-                    .map(
-                        item ->
-                            item.withOpening(
-                                "This copy is for your team mailbox. Only a named contact can sign in"
-                                    + " to respond. If you do not have one, please "
-                                    + sender.contactPhrase()
-                                    + "."))
-                    .map(
-                        item ->
-                            new RenderedMail(
-                                context.partnership(),
-                                row.mail(),
-                                row.person(),
-                                organisation.displayName(),
-                                organisation.mailbox().orElseThrow(),
-                                framework.name(),
-                                sender,
-                                List.of(item),
-                                List.of(),
-                                Optional.empty(),
-                                Optional.empty())));
+    Optional<Organisation> organisation = organisation(row.about());
+    Optional<String> mailbox = organisation.flatMap(Organisation::mailbox);
+    if (mailbox.isEmpty()) {
+      return Optional.empty();
+    }
+    String opening =
+        "This copy is for your team mailbox. Only a named contact can sign in"
+            + " to respond. If you do not have one, please "
+            + sender.contactPhrase()
+            + ".";
+    Optional<MailItem> task =
+        new MailItemRenderer(context, sender)
+            .outstandingTask(row, row.about().substring(PREFIX.length()));
+    return task.map(
+        item ->
+            new RenderedMail(
+                context.partnership(),
+                row.mail(),
+                row.person(),
+                organisation.orElseThrow().displayName(),
+                mailbox.get(),
+                framework.name(),
+                sender,
+                List.of(item.withOpening(opening)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
   }
 }

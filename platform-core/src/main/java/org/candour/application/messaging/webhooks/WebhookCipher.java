@@ -18,8 +18,8 @@ import org.candour.proof.ByteString;
 record WebhookCipher(PartnershipKeys keys, PartnershipId partnership, String id) {
   private static final String PURPOSE = "callbacks";
 
-  private AesGcmCipher cipher(String what) {
-    return AesGcmCipher.of(keys.of(partnership, PURPOSE), what + " " + id);
+  private AesGcmCipher cipher(String field) {
+    return AesGcmCipher.of(keys.of(partnership, PURPOSE), field + " " + id);
   }
 
   ByteString encryptAddress(String address) {

@@ -92,22 +92,23 @@ public class WebhookService {
   /** Executes a webhook command. A newly generated secret appears only in this response. */
   public Outcome<WebhooksView> execute(
       TenantUser user, WebhookCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onPartnership(
         user,
+        "callbacks",
         command,
         options,
-        Optional.empty(),
-        context -> {
-          if (!context.caller().inBusinessUnit()) {
-            throw RollbackException.refused(
-                Reason.authority("Only the business unit can manage integrations.")
-                    .withRemedy("Ask the business unit to do it."));
-          }
-          Optional<NewSecret> made = apply(context, command);
-          return new CommandRunner.Written<>(
-              new WebhookViewBuilder(context.request()).view().withNewSecret(made), "callbacks");
-        },
-        where -> view(user));
+        context -> execute(context, command),
+        () -> view(user));
+  }
+
+  private WebhooksView execute(CommandContext context, WebhookCommand command) {
+    if (!context.caller().inBusinessUnit()) {
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can manage integrations.")
+              .withRemedy("Ask the business unit to do it."));
+    }
+    Optional<NewSecret> secret = apply(context, command);
+    return new WebhookViewBuilder(context.request()).view().withNewSecret(secret);
   }
 
   private Optional<NewSecret> apply(CommandContext context, WebhookCommand command) {

@@ -192,20 +192,20 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
       VisibleProgress.Review review, List<CaseMeetingRow> meetings, Optional<String> reportTask) {
     Optional<OpenTaskRow> sending = reportTask.flatMap(name -> sendingTask(review));
     Instant now = request().now();
+    Comparator<OpenTaskRow> mostUrgent =
+        Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
+            .thenComparing(task -> !sending.equals(Optional.of(task)))
+            .thenComparing(
+                task ->
+                    task.kind() == OpenTaskRow.Kind.RETURN && review.row().returnsReceived() > 0)
+            .thenComparing(
+                task ->
+                    task.kind() != OpenTaskRow.Kind.MEETING
+                        || meetingFor(task, review, meetings).isPresent())
+            .thenComparingInt(OpenTaskRow::priority)
+            .thenComparing(task -> task.dueAt().orElse(Instant.MAX));
     return review.tasks().stream()
-        .min(
-            Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
-                .thenComparing(task -> !sending.equals(Optional.of(task)))
-                .thenComparing(
-                    task ->
-                        task.kind() == OpenTaskRow.Kind.RETURN
-                            && review.row().returnsReceived() > 0)
-                .thenComparing(
-                    task ->
-                        task.kind() != OpenTaskRow.Kind.MEETING
-                            || meetingFor(task, review, meetings).isPresent())
-                .thenComparingInt(OpenTaskRow::priority)
-                .thenComparing(task -> task.dueAt().orElse(Instant.MAX)))
+        .min(mostUrgent)
         .map(
             task ->
                 new LiveReviews.NextTask(

@@ -28,7 +28,6 @@ import org.candour.application.messaging.mail.NoticeView;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.messaging.mail.OutboxRow.State;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -36,6 +35,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 
 /**
@@ -131,26 +131,19 @@ public record NoticeService(QueryRunner queries) {
   private static boolean noRecipientsRemain(MailEnqueuer context, OutboxRow outboxRow) {
     LoadedCase loaded = context.data().cases().load(outboxRow.subject(), context.now());
     ReviewStepKey key = NoticeQueries.step(outboxRow);
-    return loaded
-        .assessment()
-        .review(key.review())
-        .flatMap(
-            review ->
-                review
-                    .step(key.step())
-                    .map(StepStatus::step)
-                    .filter(Step.Obligation.class::isInstance)
-                    .map(
-                        duty ->
-                            NoticeRecipients.of(
-                                context,
-                                outboxRow.subject(),
-                                loaded.caseFile(),
-                                loaded.assessment(),
-                                review,
-                                (Step.Obligation) duty)))
-        .filter(NoticeRecipients::allNotified)
-        .isPresent();
+    Optional<ReviewStatus> review = loaded.assessment().review(key.review());
+    Optional<Step> step = review.flatMap(status -> status.step(key.step())).map(StepStatus::step);
+    if (!(step.orElse(null) instanceof Step.Obligation duty)) {
+      return false;
+    }
+    return NoticeRecipients.of(
+            context,
+            outboxRow.subject(),
+            loaded.caseFile(),
+            loaded.assessment(),
+            review.orElseThrow(),
+            duty)
+        .allNotified();
   }
 
   private Optional<TenantUser> sender(PartnershipId partnership, OutboxRow outboxRow) {
@@ -185,8 +178,8 @@ public record NoticeService(QueryRunner queries) {
         new RequestContext(caller, context.data(), context.tx(), context.now());
     Optional<CaseRow> row = context.tx().cases().byId(context.partnership(), outboxRow.subject());
     rows.stream()
-        .filter(otherOutboxRow -> otherOutboxRow.state() == State.SENT)
-        .flatMap(otherOutboxRow -> otherOutboxRow.endedAt().stream())
+        .filter(email -> email.state() == State.SENT)
+        .flatMap(email -> email.endedAt().stream())
         .max(Comparator.naturalOrder())
         .ifPresent(
             last ->
@@ -202,12 +195,7 @@ public record NoticeService(QueryRunner queries) {
   }
 
   private static CommandOptions reportedAt(Instant last) {
-    return new CommandOptions(
-        EntryBasis.REPORT,
-        Optional.of(new AtInstant(last)),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return CommandOptions.now().reportedAt(new AtInstant(last));
   }
 
   private static void markSettled(MailEnqueuer context, List<OutboxRow> rows) {

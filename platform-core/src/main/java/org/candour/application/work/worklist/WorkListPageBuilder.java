@@ -100,12 +100,12 @@ record WorkListPageBuilder(
   }
 
   private static WorkRow row(
-      ActionItem item, String what, CaseSubject about, RequestContext request) {
+      ActionItem item, String name, CaseSubject about, RequestContext request) {
     boolean waits = item.row().state().waits();
     Instant end = LondonTime.endOf(item.row().by());
     return row(
             item.reference(),
-            waits ? "Review the update: " + what : what,
+            waits ? "Review the update: " + name : name,
             "Action from a review",
             end,
             !waits && !request.now().isBefore(end),
@@ -136,8 +136,8 @@ record WorkListPageBuilder(
   }
 
   private static WorkRow row(
-      String reference, String what, String kind, Instant end, boolean overdue, Task task) {
-    return new WorkRow(reference, "Case " + reference, what, "", kind, end, overdue, true).of(task);
+      String reference, String name, String kind, Instant end, boolean overdue, Task task) {
+    return new WorkRow(reference, "Case " + reference, name, "", kind, end, overdue, true).of(task);
   }
 
   private static Task task(Task.Kind kind, String id, CaseSubject about, RequestContext request) {

@@ -266,7 +266,7 @@ class MinutesTest {
                 held.decided().reference(),
                 new AccessCommand.DeclareConflict(new PersonId("director"), "A friend."),
                 CommandOptions.now()));
-    assertThat(held.seenBy("director").readEnough()).isFalse();
+    assertThat(held.seenBy("director").omissions().allowConfirmation()).isFalse();
     assertThat(held.answers("director", true, "")).isInstanceOf(Outcome.Refused.class);
 
     done(held.answers("director", false, "I withdrew from the case."));

@@ -41,11 +41,11 @@ public class BodyController extends AbstractController {
     return PageResponses.show(
         "meetings/bodies/body.vm",
         BodyPage.layout(caller, BodyPage.name(view)).withBanner(FlashMessage.textFor(done)),
-        BodyPage.of(view, caller, clock.instant())
-            .forUser(
-                meetingService.attendance(caller.user(), body),
-                meetingService.bookableBodies(caller.user()).contains(body))
-            .withBusiness(
-                businessService.upcoming(caller.user(), body).orElseThrow(NotFoundException::new)));
+        BodyPage.of(
+            view,
+            businessService.upcoming(user(), body).orElseThrow(NotFoundException::new),
+            meetingService.attendance(user(), body),
+            meetingService.bookableBodies(user()).contains(body),
+            clock.instant()));
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.web.meetings.bodies;
 
 import java.time.Instant;
-import java.time.Month;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +12,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Body;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -49,66 +49,38 @@ public record BodyPage(
    */
   public record Item(String name, String when, ReasonView rule) {}
 
-  static BodyPage of(BodyView view, Caller caller, Instant now) {
-    String base = Urls.of("p", caller.user().partnership().value());
+  static BodyPage of(
+      BodyView view,
+      UpcomingBusiness business,
+      List<MemberAttendanceRow> attended,
+      boolean canBook,
+      Instant now) {
+    Caller caller = business.caller();
+    String meetings = Urls.of("p", caller.user().partnership().value(), "meetings");
     return new BodyPage(
         name(view),
-        org.candour.domain.time.LondonTime.format(view.day()),
-        base + "/meetings/call?body=" + view.body(),
+        LondonTime.format(view.day()),
+        canBook ? meetings + "/call?body=" + view.body() : "",
         OccurrenceView.notMissed(view.programme(), now),
         OccurrenceView.missed(view.programme(), now),
-        view.duties().stream().map(d -> DutyPanel.of(d, view, caller, now)).toList(),
+        view.duties().stream().map(duty -> DutyPanel.of(duty, view, caller, now)).toList(),
         items(view.agenda()),
-        List.of(),
-        List.of(),
-        "");
-  }
-
-  /** Returns a copy with the members' attendance, and without the booking link unless allowed. */
-  BodyPage forUser(List<MemberAttendanceRow> rows, boolean canBook) {
-    return new BodyPage(
-        name, day, canBook ? call : "", programme, missed, duties, agenda, rows, upcoming, raise);
-  }
-
-  /** Returns a copy with the items that the body has yet to take. */
-  BodyPage withBusiness(UpcomingBusiness business) {
-    Caller caller = business.caller();
-    String body = business.rules().body().id();
-    List<Upcoming> lines =
-        business.items().stream()
-            .map(
-                line ->
-                    new Upcoming(
-                        Link.to(
-                            line.title() + line.reference().map(": "::concat).orElse(""),
-                            line.meeting()
-                                .filter(meeting -> line.opens())
-                                .map(
-                                    meeting ->
-                                        Urls.of(
-                                            "p",
-                                            caller.user().partnership().value(),
-                                            "meetings",
-                                            body,
-                                            meeting,
-                                            "business",
-                                            line.item()))
-                                .orElse("")),
-                        line.startsAt()
-                            .map(EventTime::displayText)
-                            .orElse("Waiting for a meeting to be booked")))
-            .toList();
-    return new BodyPage(
-        name,
-        day,
-        call,
-        programme,
-        missed,
-        duties,
-        agenda,
         attended,
-        lines,
-        business.mayRaise() ? url(caller, body) + "/raise" : "");
+        business.items().stream()
+            .map(line -> upcoming(line, meetings + Urls.of(view.body())))
+            .toList(),
+        business.mayRaise() ? url(caller, view.body()) + "/raise" : "");
+  }
+
+  private static Upcoming upcoming(UpcomingBusiness.Line line, String meetingsUrl) {
+    String title = line.title() + line.reference().map(": "::concat).orElse("");
+    String href =
+        line.opens() && line.meeting().isPresent()
+            ? meetingsUrl + Urls.of(line.meeting().get(), "business", line.item())
+            : "";
+    return new Upcoming(
+        Link.to(title, href),
+        line.startsAt().map(EventTime::displayText).orElse("Waiting for a meeting to be booked"));
   }
 
   /** Maps standing agenda items to view models. */
@@ -122,18 +94,19 @@ public record BodyPage(
   }
 
   private static Item item(AgendaItem item) {
-    String when =
-        !item.lists().isEmpty()
-            ? "When there is a review to list"
-            : item.months().isEmpty()
-                ? "At every meeting"
-                : "At meetings in "
-                    + Sentence.and(
-                        item.months().stream()
-                            .sorted()
-                            .map((Month m) -> m.getDisplayName(TextStyle.FULL, Locale.UK))
-                            .toList());
-    return new Item(item.displayText(), when, ReasonView.of(item.rule()));
+    return new Item(item.displayText(), whenTaken(item), ReasonView.of(item.rule()));
+  }
+
+  private static String whenTaken(AgendaItem item) {
+    if (!item.lists().isEmpty()) {
+      return "When there is a review to list";
+    }
+    List<String> months =
+        item.months().stream()
+            .sorted()
+            .map(month -> month.getDisplayName(TextStyle.FULL, Locale.UK))
+            .toList();
+    return months.isEmpty() ? "At every meeting" : "At meetings in " + Sentence.and(months);
   }
 
   /** Returns the layout of a page below the meeting list. */

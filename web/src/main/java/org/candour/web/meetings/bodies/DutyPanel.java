@@ -13,6 +13,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -108,17 +109,16 @@ public record DutyPanel(
   }
 
   private static Line line(JournalEntry entry, BodyView view, Caller caller, String here) {
-    String person = entry.metadata().by().person().value();
-    boolean own = entry.metadata().by().person().equals(caller.user().person());
+
     return new Line(
         entry.sequence(),
         entry.metadata().happened().displayText(),
-        view.names().getOrDefault(person, person),
+        PersonNames.nameOf(view.names(), entry.metadata().by().person()),
         Optional.ofNullable(entry.event().answers().get(DutyDone.NOTE))
             .map(Value::open)
             .map(Value::displayText)
             .orElse(""),
-        own || caller.inBusinessUnit()
+        BodyView.canWithdraw(caller, entry)
             ? here + Urls.of(Long.toString(entry.sequence()), "back")
             : "",
         EntryErasurePolicy.canErase(caller, entry)

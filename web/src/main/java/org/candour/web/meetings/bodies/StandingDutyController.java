@@ -9,14 +9,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.command.DutyCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.DutyService;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
@@ -25,12 +23,12 @@ import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +37,17 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class StandingDutyController extends AbstractController {
+  private static final Control<String> NOTE = Control.text(DutyEvent.DutyDone.NOTE);
+
   @Inject DutyService dutyService;
   @Inject PageClock clock;
+
+  /** View model of the form that records a duty as done. */
+  public record Completion(
+      String body, String name, String owner, ReasonView rule, String action, String back) {}
+
+  /** View model of the confirmation for withdrawing a completion. */
+  public record Withdrawal(String body, String name, DutyPanel.Line line, String back) {}
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
@@ -55,96 +62,85 @@ public class StandingDutyController extends AbstractController {
   @Path("{duty}")
   public Response form(@PathParam("duty") String duty) {
     Caller caller = caller();
-    return show(
-        200, caller, form(caller, duty, new FormData(new MultivaluedHashMap<>())), List.of());
+    return completionFlow(caller, view(caller, duty), duty).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("{duty}")
-  public Response done(@PathParam("duty") String duty, FormData formData) {
+  public Response done(@PathParam("duty") String duty, FormData data) {
     Caller caller = caller();
-    DutyForm form = form(caller, duty, formData);
-    List<FieldError> errors = CommandOptionFields.validate(formData);
-    return errors.isEmpty()
-        ? OutcomePage.of(
-            dutyService.recordDone(
-                caller.user(), form.command(), CommandOptionFields.options(formData)),
-            view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.RECORDED),
-            (status, reasons) ->
-                show(status, caller, form, reasons.stream().map(form::toFieldError).toList()))
-        : show(422, caller, form, errors);
+    BodyView view = view(caller, duty);
+    return completionFlow(caller, view, duty)
+        .refusalAt("happened", data.is("basis", "report") ? "happened" : "basis")
+        .submit(
+            data,
+            options -> dutyService.recordDone(user(), command(duty, data), options),
+            returnUrl(caller, view),
+            FlashMessage.RECORDED);
   }
 
   @GET
   @Path("{duty}/{place: \\d{1,9}}/back")
   public Response confirmWithdrawal(
       @PathParam("duty") String duty, @PathParam("place") long sequence) {
-    return confirmWithdrawal(200, caller(), duty, sequence, List.of());
+    return withdrawalFlow(caller(), duty, sequence).show();
   }
 
   @POST
   @Path("{duty}/{place: \\d{1,9}}/back")
-  public Response takeBack(
-      @PathParam("duty") String duty, @PathParam("place") long sequence, FormData sent) {
+  public Response withdraw(
+      @PathParam("duty") String duty, @PathParam("place") long sequence, FormData data) {
     Caller caller = caller();
-    return OutcomePage.of(
-        dutyService.withdraw(
-            caller.user(),
-            new DutyCommand.TakeBackDuty(duty, sequence),
-            CommandOptionFields.options(sent)),
-        view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK),
-        (status, reasons) ->
-            confirmWithdrawal(
-                status,
-                caller,
-                duty,
-                sequence,
-                reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+    return withdrawalFlow(caller, duty, sequence)
+        .submit(
+            data,
+            options ->
+                dutyService.withdraw(user(), new DutyCommand.TakeBackDuty(duty, sequence), options),
+            view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK));
   }
 
-  private Response show(int status, Caller caller, DutyForm form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "meetings/bodies/done.vm",
-        subpage(caller, "Complete a recurring task").failing(!errors.isEmpty()),
-        form.page(errors));
+  static DutyCommand.DoDuty command(String duty, FormData data) {
+    return new DutyCommand.DoDuty(duty, NOTE.find(data));
   }
 
-  private DutyForm form(Caller caller, String duty, FormData formData) {
-    BodyView view = view(caller, duty);
-    return new DutyForm(
-        view.duty(duty).orElseThrow(NotFoundException::new),
-        BodyPage.name(view),
-        DutyPanel.url(caller, duty),
-        returnUrl(caller, view),
-        formData);
+  static FormFlow completionFlow(Caller caller, BodyView view, String id) {
+    RecurringDuty duty = view.duty(id).orElseThrow(NotFoundException::new);
+    Completion model =
+        new Completion(
+            BodyPage.name(view),
+            duty.name(),
+            duty.owner().displayText(),
+            ReasonView.of(duty.rule()),
+            DutyPanel.url(caller, id),
+            returnUrl(caller, view));
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "meetings/bodies/done.vm", subpage(caller, "Complete a recurring task"), model))
+        .controls(NOTE)
+        .acceptingPastEvent()
+        .refusalAt("why", "why");
   }
 
-  private Response confirmWithdrawal(
-      int status, Caller caller, String duty, long sequence, List<FieldError> errors) {
+  private FormFlow withdrawalFlow(Caller caller, String duty, long sequence) {
+    return FormFlow.of(form -> withdrawalPage(caller, duty, sequence));
+  }
+
+  private FormPage withdrawalPage(Caller caller, String duty, long sequence) {
     BodyView view = view(caller, duty);
     DutyPanel panel =
         DutyPanel.of(
             view.duty(duty).orElseThrow(NotFoundException::new), view, caller, clock.instant());
-    String action = DutyPanel.url(caller, duty) + Urls.of(Long.toString(sequence), "back");
     DutyPanel.Line line =
         panel.done().stream()
-            .filter(l -> l.href().equals(action))
+            .filter(done -> done.sequence() == sequence && !done.href().isEmpty())
             .findFirst()
             .orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "meetings/bodies/back.vm",
-        subpage(caller, "Withdraw an entry").failing(!errors.isEmpty()),
-        new DutyWithdrawalPage(
-            BodyPage.name(view),
-            panel.name(),
-            line,
-            action,
-            returnUrl(caller, view),
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+        subpage(caller, "Withdraw an entry"),
+        new Withdrawal(BodyPage.name(view), panel.name(), line, returnUrl(caller, view)));
   }
 
   private BodyView view(Caller caller, String duty) {

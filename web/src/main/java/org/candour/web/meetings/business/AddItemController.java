@@ -1,68 +1,80 @@
 package org.candour.web.meetings.business;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.UUID;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Adds an item of ordinary business to a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/add-item")
 @Controller
 @RequestScoped
-public class AddItemController extends AbstractBusinessController {
+public class AddItemController extends AbstractController {
+  private static final String TITLE = "Add an item";
+  private static final Control<String> IN_PUBLIC =
+      Control.choice(
+          "inPublic", List.of("yes", "no"), "Select whether the item is public or exempt");
+
+  @Inject BusinessService businessService;
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
 
   @GET
   public Response form() {
-    return show(200, open(), FormData.empty(), List.of());
+    return flow(open()).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response add(FormData form) {
+  public Response add(FormData data) {
     BusinessView view = open();
-    List<FieldError> errors = ItemFormPage.validate(view, form);
-    return errors.isEmpty()
-        ? execute(
-            view,
-            ItemFormPage.add(form),
-            CommandOptionFields.options(form),
-            meetingUrl(view),
-            FlashMessage.ITEM_ADDED,
-            (status, reasons) -> show(status, view, form, ItemFormPage.atFields(reasons)))
-        : show(422, view, form, errors);
+    return flow(view)
+        .submit(
+            data,
+            options -> businessService.execute(user(), body, meeting, ItemForm.add(data), options),
+            BusinessPages.meetingUrl(view),
+            FlashMessage.ITEM_ADDED);
   }
 
-  private Response show(int status, BusinessView view, FormData form, List<FieldError> errors) {
-    if (!view.contributes()) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
+  private static FormFlow flow(BusinessView view) {
+    return ItemForm.flow(() -> page(view)).controls(IN_PUBLIC.onlyIf(data -> view.meetsInPublic()));
+  }
+
+  private static FormPage page(BusinessView view) {
+    require(view.contributes());
+    return new FormPage(
         "meetings/business/form.vm",
-        layout(view, "Add an item").failing(!errors.isEmpty()),
-        new ItemFormPage(
-            caption(view),
-            "Add an item",
-            meetingUrl(view),
-            ItemFormPage.kinds(view.rules(), form),
-            ItemFormPage.parts(view, form),
-            true,
-            form,
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+        BusinessPages.layout(view, TITLE),
+        new ItemForm.View(
+            BusinessPages.caption(view),
+            TITLE,
+            BusinessPages.meetingUrl(view),
+            ItemForm.kinds(view.rules()),
+            view.meetsInPublic(),
+            /* asksReference= */ true));
+  }
+
+  private BusinessView open() {
+    return businessService.view(user(), body, meeting).orElseThrow(NotFoundException::new);
   }
 }

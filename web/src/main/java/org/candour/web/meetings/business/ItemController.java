@@ -12,31 +12,30 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.FilesView;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
-import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -44,111 +43,93 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}")
 @Controller
 @RequestScoped
-public class ItemController extends AbstractBusinessController {
-  @Inject ActionService actionService;
+public class ItemController extends AbstractController {
+  private static final String NO_PERSON = "Select the person who has an interest";
+  private static final Control<PersonId> PERSON =
+      Control.text("person").parse(PersonId::of, NO_PERSON).required(NO_PERSON);
+  private static final Control<ItemOutcome> OUTCOME =
+      Control.choice(
+          "outcome", List.of(ItemOutcome.values()), ItemOutcome::name, "Select the outcome");
+  private static final Control<String> NOTE = Control.text("note");
 
+  /** Only a referral shows the list of groups, so a selection left in it is not an answer. */
+  private static final Control<String> REFERRED_TO =
+      Control.text("to").onlyIf(data -> data.is("outcome", ItemOutcome.REFERRED.name()));
+
+  @Inject ActionService actionService;
   @Inject AttachmentService attachments;
+  @Inject BusinessService businessService;
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
 
   @PathParam("businessItem")
   String id = "";
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    BusinessView view = open();
-    return PageResponses.show(
-        "meetings/business/item.vm",
-        layout(view, "Agenda item").withBanner(FlashMessage.textFor(done)),
-        page(view, FormData.empty(), List.of()));
+    return FormFlow.of(form -> page(open(), FlashMessage.textFor(done))).show();
   }
 
   /** Records an outcome or an interest, or withdraws an entry. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(FormData form) {
+  public Response record(FormData data) {
     BusinessView view = open();
-    String url = itemUrl(view, item(view));
-    BiFunction<Integer, List<Reason>, Response> again =
-        (status, reasons) ->
-            showErrors(status, view, form, errors(reasons, "outcome", "to", "note", "person"));
-    if (form.is("do", "withdraw")) {
-      return execute(
-          view,
-          new BusinessCommand.WithdrawBusinessEntry(sequence(form)),
-          CommandOptions.now(),
-          url,
-          FlashMessage.TAKEN_BACK,
-          again);
+    String url = url(view);
+    FormFlow flow = FormFlow.of(form -> page(view, ""));
+    if (data.is("do", "withdraw")) {
+      BusinessCommand command =
+          new BusinessCommand.WithdrawBusinessEntry(BusinessPages.sequence(data));
+      return flow.submit(
+          data, options -> execute(command, CommandOptions.now()), url, FlashMessage.TAKEN_BACK);
     }
-    if (form.is("do", "interest")) {
-      return form.person("person")
-          .map(
-              person ->
+    if (data.is("do", "interest")) {
+      return flow.controls(PERSON)
+          .submit(
+              data,
+              options ->
                   execute(
-                      view,
-                      new BusinessCommand.DeclareItemInterest(id, person),
-                      CommandOptions.now(),
-                      url,
-                      FlashMessage.INTEREST,
-                      again))
-          .orElseGet(
-              () ->
-                  showErrors(
-                      422,
-                      view,
-                      form,
-                      List.of(
-                          FieldError.input("person", "Select the person who has an interest"))));
+                      new BusinessCommand.DeclareItemInterest(id, PERSON.get(data)),
+                      CommandOptions.now()),
+              url,
+              FlashMessage.INTEREST);
     }
-    Optional<ItemOutcome> outcome =
-        Stream.of(ItemOutcome.values()).filter(each -> form.is("outcome", each.name())).findFirst();
-    if (outcome.isEmpty()) {
-      return showErrors(
-          422, view, form, List.of(FieldError.input("outcome", "Select the outcome")));
-    }
-    // Only a referral shows the list of groups, so a selection left in it is not an answer.
-    Optional<String> to =
-        ItemFormPage.given(form, "to").filter(group -> outcome.get() == ItemOutcome.REFERRED);
+    return flow.controls(OUTCOME, REFERRED_TO, NOTE)
+        .submit(
+            data,
+            options -> recordOutcome(view, data, options),
+            BusinessPages.meetingUrl(view),
+            FlashMessage.RECORDED);
+  }
+
+  private Outcome<BusinessView> recordOutcome(
+      BusinessView view, FormData data, CommandOptions options) {
+    ItemOutcome outcome = OUTCOME.get(data);
     return execute(
-        view,
-        new BusinessCommand.CloseItem(id, outcome.get(), to, form.text("note")),
-        outcome.get() == ItemOutcome.REMOVED
-            ? CommandOptionFields.options(form)
-            : atMeeting(view, form),
-        meetingUrl(view),
-        FlashMessage.RECORDED,
-        again);
+        new BusinessCommand.CloseItem(
+            id, outcome, REFERRED_TO.find(data), NOTE.find(data).orElse("")),
+        outcome == ItemOutcome.REMOVED ? options : atMeeting(view, options));
   }
 
-  private Response showErrors(
-      int status, BusinessView view, FormData form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "meetings/business/item.vm",
-        layout(view, "Agenda item").failing(true),
-        page(view, form, errors));
-  }
-
-  private ItemPage page(BusinessView view, FormData form, List<FieldError> errors) {
+  private FormPage page(BusinessView view, String banner) {
     List<FileView> papers =
         attachments
-            .list(
-                view.caller().user(),
-                new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
+            .list(user(), new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
             .map(FilesView::files)
             .orElse(List.of());
-    return ItemPage.of(
-        view,
-        item(view),
-        papers,
-        item(view)
-            .item()
-            .standing()
-            .flatMap(AgendaItem::shows)
+    BusinessView.Item item = item(view);
+    List<ItemPage.Monitored> monitored =
+        item.item().standing().flatMap(AgendaItem::shows).stream()
             .map(shows -> monitored(view, shows))
-            .stream()
-            .toList(),
-        form,
-        errors);
+            .toList();
+    return new FormPage(
+        "meetings/business/item.vm",
+        BusinessPages.layout(view, "Agenda item").withBanner(banner),
+        ItemPage.of(view, item, papers, monitored));
   }
 
   private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
@@ -163,49 +144,43 @@ public class ItemController extends AbstractBusinessController {
   @Path("change")
   public Response changeForm() {
     BusinessView view = open();
-    return showChange(200, view, ItemFormPage.filled(item(view).item().details()), List.of());
+    return ItemForm.flow(() -> changePage(view))
+        .show(ItemForm.prefill(item(view).item().details()));
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("change")
-  public Response change(FormData form) {
+  public Response change(FormData data) {
     BusinessView view = open();
-    return execute(
-        view,
-        ItemFormPage.change(id, form),
-        CommandOptionFields.options(form),
-        itemUrl(view, item(view)),
-        FlashMessage.RECORDED,
-        (status, reasons) -> showChange(status, view, form, ItemFormPage.atFields(reasons)));
+    return ItemForm.flow(() -> changePage(view))
+        .submit(
+            data,
+            options -> execute(ItemForm.change(id, data), options),
+            url(view),
+            FlashMessage.RECORDED);
   }
 
-  private Response showChange(
-      int status, BusinessView view, FormData form, List<FieldError> errors) {
+  private FormPage changePage(BusinessView view) {
     BusinessView.Item item = item(view);
-    if (!view.mayChange(item)) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
+    require(view.mayChange(item));
+    String title = "Change the item";
+    return new FormPage(
         "meetings/business/form.vm",
-        layout(view, "Change the item").failing(!errors.isEmpty()),
-        new ItemFormPage(
-            caption(view),
-            "Change the item",
-            itemUrl(view, item),
-            ItemFormPage.kinds(view.rules(), form),
-            item.about().isPresent() ? List.of() : ItemFormPage.parts(view, form),
-            false,
-            form,
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+        BusinessPages.layout(view, title),
+        new ItemForm.View(
+            BusinessPages.caption(view),
+            title,
+            url(view),
+            ItemForm.kinds(view.rules()),
+            view.meetsInPublic() && item.about().isEmpty(),
+            /* asksReference= */ false));
   }
 
   @GET
   @Path("motion")
   public Response motionForm() {
-    return showMotion(200, open(), FormData.empty(), false, List.of());
+    return motionOf(open()).flow().show();
   }
 
   /** Shows the result for checking, and then records it. */
@@ -213,77 +188,71 @@ public class ItemController extends AbstractBusinessController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @HasPreview
   @Path("motion")
-  public Response motion(FormData form) {
+  public Response motion(FormData data) {
     BusinessView view = open();
-    MotionForm motion = new MotionForm(view, item(view), form);
-    List<FieldError> errors = motion.validate();
-    FormStage stage = FormStage.of(form, errors);
-    if (stage != FormStage.SEND) {
-      return showMotion(errors.isEmpty() ? 200 : 422, view, form, stage == FormStage.CHECK, errors);
-    }
-    if (!CommandOptionFields.hasVersionTag(form)) {
-      return showMotion(428, view, form, false, List.of(CommandOptionFields.missingVersionError()));
-    }
-    return execute(
-        view,
-        motion.command(),
-        atMeeting(view, form),
-        itemUrl(view, item(view)),
-        FlashMessage.MOTION,
-        (status, reasons) ->
-            showMotion(
-                status, open(), form, false, errors(reasons, "wording", "votes", "carried")));
+    MotionForm motion = motionOf(view);
+    return motion
+        .flow()
+        .reloading(() -> motionOf(open()).flow())
+        .submit(
+            data,
+            options -> execute(motion.command(data), atMeeting(view, options)),
+            url(view),
+            FlashMessage.MOTION);
   }
 
-  private Response showMotion(
-      int status, BusinessView view, FormData form, boolean check, List<FieldError> errors) {
-    if (!view.records()) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
-        check ? "meetings/business/check.vm" : "meetings/business/motion.vm",
-        layout(view, "Record a motion").failing(!errors.isEmpty()),
-        new MotionForm(view, item(view), form).page(errors));
+  private MotionForm motionOf(BusinessView view) {
+    return new MotionForm(view, item(view));
   }
 
   @GET
   @Path("action")
   public Response actionForm() {
-    return showAction(200, open(), FormData.empty(), List.of());
+    return actionFlow(open()).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("action")
-  public Response action(FormData form) {
+  public Response action(FormData data) {
     BusinessView view = open();
-    List<FieldError> errors = ItemActionPage.validate(form);
-    return errors.isEmpty()
-        ? execute(
-            view,
-            ItemActionPage.command(id, form),
-            CommandOptionFields.options(form),
-            itemUrl(view, item(view)),
-            FlashMessage.ACTION_ADDED,
-            (status, reasons) -> showAction(status, view, form, errors(reasons, "by")))
-        : showAction(422, view, form, errors);
+    return actionFlow(view)
+        .submit(
+            data,
+            options -> execute(ItemActionForm.command(id, data), options),
+            url(view),
+            FlashMessage.ACTION_ADDED);
   }
 
-  private Response showAction(
-      int status, BusinessView view, FormData form, List<FieldError> errors) {
-    if (!view.clerks()) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
-        "meetings/business/action.vm",
-        layout(view, "Add an action").failing(!errors.isEmpty()),
-        ItemActionPage.of(
-            view, item(view), businessService.actionOwners(view.caller().user()), form, errors));
+  private FormFlow actionFlow(BusinessView view) {
+    return FormFlow.of(form -> actionPage(view)).controls(ItemActionForm.CONTROLS);
+  }
+
+  private FormPage actionPage(BusinessView view) {
+    require(view.clerks());
+    return ItemActionForm.page(view, item(view), businessService.actionOwners(user()));
+  }
+
+  /** What happened at a meeting is a report once its day is over. */
+  private static CommandOptions atMeeting(BusinessView view, CommandOptions options) {
+    return view.isOver()
+        ? options.reportedAt(new OnDate(view.meeting().startsAt().day()))
+        : options;
+  }
+
+  private Outcome<BusinessView> execute(BusinessCommand command, CommandOptions options) {
+    return businessService.execute(user(), body, meeting, command, options);
+  }
+
+  private String url(BusinessView view) {
+    return BusinessPages.itemUrl(view, item(view));
   }
 
   private BusinessView.Item item(BusinessView view) {
     return view.item(id).orElseThrow(NotFoundException::new);
+  }
+
+  private BusinessView open() {
+    return businessService.view(user(), body, meeting).orElseThrow(NotFoundException::new);
   }
 }

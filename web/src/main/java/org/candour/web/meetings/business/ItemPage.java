@@ -1,27 +1,19 @@
 package org.candour.web.meetings.business;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.reviews.actions.ActionView;
-import org.candour.domain.body.Attendee;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 
 /**
@@ -45,12 +37,9 @@ public record ItemPage(
     List<Monitored> monitored,
     List<String> interests,
     List<ReasonView> obstacles,
-    List<Pick> outcomes,
-    List<Pick> groups,
-    List<Pick> mayDeclare,
-    FormData form,
-    String key,
-    ErrorSummary errors) {
+    List<Option> outcomes,
+    List<Option> groups,
+    List<Pick> mayDeclare) {
 
   /** A paper. The link is empty if it cannot be opened. */
   public record Paper(long sequence, String name, String size, String href) {}
@@ -74,117 +63,70 @@ public record ItemPage(
   public record Action(BusinessView.Action action, String due, String href) {}
 
   static ItemPage of(
-      BusinessView view,
-      BusinessView.Item item,
-      List<FileView> papers,
-      List<Monitored> monitored,
-      FormData form,
-      List<FieldError> errors) {
+      BusinessView view, BusinessView.Item item, List<FileView> papers, List<Monitored> monitored) {
     Caller caller = view.caller();
-    String address = AbstractBusinessController.itemUrl(view, item);
+    String address = BusinessPages.itemUrl(view, item);
     return new ItemPage(
         view,
         item,
-        AbstractBusinessController.caption(view),
+        BusinessPages.caption(view),
         address,
-        AbstractBusinessController.meetingUrl(view),
-        item
-            .about()
-            .map(
-                link ->
-                    Link.to(
-                        link.reference(),
-                        link.opens() ? CaseHeader.url(caller, link.reference()) : ""))
-            .stream()
-            .toList(),
+        BusinessPages.meetingUrl(view),
+        item.about().stream().map(link -> caseLink(link, caller)).toList(),
         papers.stream()
-            .filter(paper -> paper.state() != FileView.State.ERASED)
-            .map(
-                paper ->
-                    new Paper(
-                        paper.sequence(),
-                        paper.name(),
-                        paper.size(),
-                        paper.state() == FileView.State.OPENS
-                            ? address + Urls.of("papers", paper.id())
-                            : ""))
+            .filter(file -> file.state() != FileView.State.ERASED)
+            .map(file -> paper(file, address))
             .toList(),
-        item.motions().stream()
-            .map(
-                motion ->
-                    new Motion(
-                        motion,
-                        BusinessPassages.votes(motion.votes(), vote -> view.name(vote.person()))))
-            .toList(),
-        item.actions().stream()
-            .map(
-                action ->
-                    new Action(
-                        action,
-                        LondonTime.format(action.by()),
-                        CaseHeader.url(caller, action.reference()) + "/actions"))
-            .toList(),
+        item.motions().stream().map(motion -> motion(motion, view)).toList(),
+        item.actions().stream().map(action -> action(action, caller)).toList(),
         monitored,
         item.item().interests().stream().map(view::name).sorted().toList(),
         ReasonView.of(item.sitting().obstacles()),
-        outcomes(view, item, form),
-        caller.framework().bodies().values().stream()
-            .map(Constitution::body)
-            .filter(body -> !body.id().equals(view.meeting().body()))
-            .map(body -> new Pick(body.id(), body.name(), form.is("to", body.id())))
+        view.availableOutcomes(item).stream()
+            .map(outcome -> new Option(outcome.name(), label(outcome)))
             .toList(),
-        mayDeclare(view, item),
-        form,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        otherGroups(view),
+        view.peopleToDeclareFor(item).stream()
+            .map(person -> new Pick(person.value(), view.name(person), false))
+            .toList());
   }
 
-  private static List<Pick> outcomes(BusinessView view, BusinessView.Item item, FormData form) {
-    Map<ItemOutcome, String> offered = new LinkedHashMap<>();
-    if (view.records() && isUnderWay(view)) {
-      offered.put(ItemOutcome.NOTED, "Noted");
-    }
-    if (view.records()) {
-      offered.put(ItemOutcome.DEFERRED, "Deferred to the next meeting");
-    }
-    if (view.mayChange(item) && !item.item().isTaken()) {
-      offered.put(ItemOutcome.REMOVED, "Removed from the agenda");
-    }
-    if (view.records() && isUnderWay(view) && view.caller().framework().bodies().size() > 1) {
-      offered.put(ItemOutcome.REFERRED, "Referred to another group");
-    }
-    return offered.entrySet().stream()
-        .filter(outcome -> item.outcome().isEmpty())
-        .map(
-            outcome ->
-                new Pick(
-                    outcome.getKey().name(),
-                    outcome.getValue(),
-                    form.is("outcome", outcome.getKey().name())))
+  private static Link caseLink(BusinessView.CaseLink link, Caller caller) {
+    return Link.to(link.reference(), link.opens() ? CaseHeader.url(caller, link.reference()) : "");
+  }
+
+  private static Paper paper(FileView file, String itemUrl) {
+    String href =
+        file.state() == FileView.State.OPENS ? itemUrl + Urls.of("papers", file.id()) : "";
+    return new Paper(file.sequence(), file.name(), file.size(), href);
+  }
+
+  private static Motion motion(BusinessView.Motion motion, BusinessView view) {
+    return new Motion(
+        motion, BusinessPassages.votes(motion.votes(), vote -> view.name(vote.person())));
+  }
+
+  private static Action action(BusinessView.Action action, Caller caller) {
+    return new Action(
+        action,
+        LondonTime.format(action.by()),
+        CaseHeader.url(caller, action.reference()) + "/actions");
+  }
+
+  private static String label(ItemOutcome outcome) {
+    return switch (outcome) {
+      case NOTED -> "Noted";
+      case DEFERRED -> "Deferred to the next meeting";
+      case REMOVED -> "Removed from the agenda";
+      case REFERRED -> "Referred to another group";
+    };
+  }
+
+  private static List<Option> otherGroups(BusinessView view) {
+    return view.caller().framework().bodies().values().stream()
+        .map(Constitution::body)
+        .filter(body -> !body.id().equals(view.meeting().body()))
+        .map(body -> new Option(body.id(), body.name()))
         .toList();
-  }
-
-  private static List<Pick> mayDeclare(BusinessView view, BusinessView.Item item) {
-    Stream<PersonId> present =
-        item.sitting().sitting().present().stream()
-            .map(Attendee::person)
-            .filter(person -> view.records());
-    Stream<PersonId> self =
-        Stream.of(view.caller().user().person())
-            .filter(person -> view.contributes() && !view.clerks());
-    return Stream.concat(self, present)
-        .distinct()
-        .filter(person -> !item.item().interests().contains(person))
-        .map(person -> new Pick(person.value(), view.name(person), false))
-        .toList();
-  }
-
-  private static boolean isUnderWay(BusinessView view) {
-    return view.hasBegun() && view.meeting().attended();
-  }
-
-  /** Returns whether the meeting has started and attendance has been recorded. */
-  public boolean underWay() {
-    return isUnderWay(business);
   }
 }

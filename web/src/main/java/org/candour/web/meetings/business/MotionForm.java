@@ -1,9 +1,9 @@
 package org.candour.web.meetings.business;
 
+import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.meetings.business.BusinessPassages;
@@ -16,18 +16,40 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Pick;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** The form that records a motion: its wording and each voter's ballot. */
-record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
+record MotionForm(BusinessView view, BusinessView.Item item) {
 
   private static final String CASTING = "casting-vote";
 
-  MotionPage page(List<FieldError> errors) {
+  private static final String NO_RESULT = "Select whether the motion was carried or lost";
+  private static final Control<String> WORDING =
+      Control.text("wording").required("Enter the wording of the motion");
+  private static final Control<Boolean> CARRIED =
+      Control.choice("carried", List.of("yes", "no"), NO_RESULT).map("yes"::equals);
+
+  FormFlow flow() {
+    return FormFlow.of(form -> page("meetings/business/motion.vm", form.data()))
+        .controls(WORDING, CARRIED.onlyIf(data -> !item.sitting().hasVotingRule()))
+        .check(this::checkVotes)
+        .refusalAt("votes", "votes")
+        .requiredVersion(view.tag())
+        .preview(data -> page("meetings/business/check.vm", data));
+  }
+
+  private FormPage page(String template, FormData data) {
+    if (!view.records()) {
+      throw new NotFoundException();
+    }
+    return new FormPage(template, BusinessPages.layout(view, "Record a motion"), model(data));
+  }
+
+  private MotionPage model(FormData data) {
     BusinessSitting sitting = item.sitting();
     List<MotionPage.Voter> voters = new ArrayList<>();
     sitting
@@ -36,84 +58,65 @@ record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
     sitting
         .castingVoter()
         .ifPresent(chair -> voters.add(voter(CASTING, chair, "Casting vote, if there is a tie")));
-    VoteVerdict verdict = sitting.count(votes());
-    boolean carried = declared().orElse(verdict.state() == VoteVerdict.State.CARRIED);
+    VoteVerdict verdict = sitting.count(votes(data));
+    boolean carried = CARRIED.find(data).orElse(verdict.state() == VoteVerdict.State.CARRIED);
     return new MotionPage(
         item.title(),
-        AbstractBusinessController.itemUrl(view, item),
+        BusinessPages.itemUrl(view, item),
         view.kind(item),
         sitting.rules().voting().displayText(),
         ReasonView.of(sitting.obstacles()),
         view.isOver(),
         voters,
-        sitting.hasVotingRule()
-            ? List.of()
-            : List.of(
-                new Pick("yes", "Carried", form.is("carried", "yes")),
-                new Pick("no", "Lost", form.is("carried", "no"))),
-        carried ? "Carried" : "Lost",
+        sitting.hasVotingRule(),
+        carried,
         verdict.message(),
-        BusinessPassages.votes(verdict.cast(), vote -> view.name(vote.person())),
-        form,
-        CommandOptionFields.of(
-            form, errors.stream().anyMatch(FieldError::overridable), view.tag(), errors),
-        ErrorSummary.of(errors));
+        BusinessPassages.votes(verdict.cast(), vote -> view.name(vote.person())));
   }
 
   private MotionPage.Voter voter(String field, PersonId person, String seat) {
-    return new MotionPage.Voter(field, view.name(person), seat, form.text(field));
+    return new MotionPage.Voter(field, view.name(person), seat);
   }
 
-  List<FieldError> validate() {
+  private List<FieldError> checkVotes(FormData data) {
     List<FieldError> errors = new ArrayList<>();
-    if (form.text("wording").isEmpty()) {
-      errors.add(FieldError.input("wording", "Enter the wording of the motion"));
-    }
     List<String> missing =
         item.sitting().voters().stream()
-            .filter(voter -> ballot(field(voter)).isEmpty())
+            .filter(voter -> ballot(field(voter), data).isEmpty())
             .map(voter -> view.name(voter.person()))
             .toList();
     if (item.sitting().hasVotingRule() && !missing.isEmpty()) {
       errors.add(FieldError.input("votes", "Select how " + Sentence.and(missing) + " voted"));
     }
-    if (!item.sitting().hasVotingRule() && declared().isEmpty()) {
-      errors.add(FieldError.input("carried", "Select whether the motion was carried or lost"));
-    }
+
     item.sitting()
-        .count(votes())
+        .count(votes(data))
         .refused()
         .forEach(reason -> errors.add(FieldError.of(reason, "votes")));
     return errors;
   }
 
-  BusinessCommand command() {
+  BusinessCommand command(FormData data) {
     return new BusinessCommand.PutMotion(
-        item.item().id(), form.text("wording"), votes(), declared());
+        item.item().id(), WORDING.get(data), votes(data), CARRIED.find(data));
   }
 
-  private Optional<Boolean> declared() {
-    return ItemFormPage.given(form, "carried")
-        .filter(Set.of("yes", "no")::contains)
-        .map("yes"::equals);
-  }
-
-  private List<Vote> votes() {
+  private List<Vote> votes(FormData data) {
     List<Vote> votes = new ArrayList<>();
     for (Attendee voter : item.sitting().voters()) {
-      ballot(field(voter))
+      ballot(field(voter), data)
           .ifPresent(
               ballot -> votes.add(new Vote(voter.person(), voter.seat().orElseThrow(), ballot)));
     }
     item.sitting()
         .castingVoter()
-        .flatMap(chair -> ballot(CASTING).map(ballot -> Vote.casting(chair, ballot)))
+        .flatMap(chair -> ballot(CASTING, data).map(ballot -> Vote.casting(chair, ballot)))
         .ifPresent(votes::add);
     return votes;
   }
 
-  private Optional<Ballot> ballot(String field) {
-    return Stream.of(Ballot.values()).filter(ballot -> form.is(field, ballot.name())).findFirst();
+  private static Optional<Ballot> ballot(String field, FormData data) {
+    return Stream.of(Ballot.values()).filter(ballot -> data.is(field, ballot.name())).findFirst();
   }
 
   private static String field(Attendee voter) {

@@ -2,18 +2,14 @@ package org.candour.web.meetings.business;
 
 import java.util.List;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Pick;
 
 /**
  * View model of the motion form and of its check.
  *
  * @param obstacles why no vote can be taken
  * @param over whether the meeting is over, so that the vote is reported afterwards
- * @param results the results that the chair can declare; empty if a voting rule decides
- * @param result what the submitted votes come to
+ * @param hasVotingRule whether the votes decide the result; otherwise the chair declares it
+ * @param count how the result follows from the submitted votes
  */
 public record MotionPage(
     String title,
@@ -23,14 +19,11 @@ public record MotionPage(
     List<ReasonView> obstacles,
     boolean over,
     List<Voter> voters,
-    List<Pick> results,
-    String result,
+    boolean hasVotingRule,
+    boolean carried,
     String count,
-    List<String> votes,
-    FormData form,
-    CommandOptionFields commandOptions,
-    ErrorSummary errors) {
+    List<String> votes) {
 
   /** One voter's field. */
-  public record Voter(String name, String label, String sub, String cast) {}
+  public record Voter(String name, String label, String seat) {}
 }

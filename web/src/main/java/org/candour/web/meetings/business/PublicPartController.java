@@ -8,24 +8,24 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
-import java.util.Optional;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
-import org.candour.application.reviews.publication.MeetingPublication;
 import org.candour.application.reviews.publication.PublicationService;
-import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -33,107 +33,100 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/meetings/{body}/{meeting}/public")
 @Controller
 @RequestScoped
-public class PublicPartController extends AbstractBusinessController {
-
-  private static final String TITLE = "Stream, public questions and publication";
-  private static final String TEMPLATE = "meetings/business/public.vm";
+public class PublicPartController extends AbstractController {
+  private static final Control<String> LINK = Control.text("link");
+  private static final Control<String> ASKER = Control.text("asker");
+  private static final Control<String> QUESTION = Control.text("question");
+  private static final Control<EventTime> RECEIVED =
+      Control.dateTime("happened", "The date received");
+  private static final Control<String> CHECKER = Control.text("checker");
+  private static final Control<String> REASON = Control.text("reason");
+  private static final Control<Boolean> LOOKED = Control.checkbox("looked");
 
   @Inject PublicationService publications;
+  @Inject BusinessService businessService;
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    BusinessView view = openPublic();
-    return PageResponses.show(
-        TEMPLATE,
-        layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
-        PublicPartPage.of(view, preview(view), publication(view), FormData.empty(), List.of()));
+    return flow(open(), FlashMessage.textFor(done)).show();
   }
 
+  /** Handles each of the page's forms, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(FormData form) {
-    BusinessView view = openPublic();
-    DateInput received = DateInput.read("happened", form);
-    if (received.errors().isPresent()) {
-      return showErrors(
-          422,
-          view,
-          form,
-          List.of(FieldError.input("happened", "The date received " + received.errors().get())));
-    }
-    CommandOptions options =
-        new CommandOptions(
-                received.when().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT,
-                received.when(),
-                Optional.empty(),
-                ItemFormPage.given(form, "seen"),
-                form.key())
-            .confirmingMatches(form.matchReason());
-    FlashMessage message =
-        switch (form.text("do")) {
-          case "submit" -> FlashMessage.RELEASE_SUBMITTED;
-          case "publish" ->
-              preview(view).pageIsOn() ? FlashMessage.MEETING_PUBLISHED : FlashMessage.RECORDED;
-          case "unpublish" -> FlashMessage.MEETING_UNPUBLISHED;
-          default -> FlashMessage.RECORDED;
-        };
-    return OutcomePage.of(
-        publications.ofMeeting(view.caller().user(), body, meeting).execute(command(form), options),
-        after -> PageResponses.redirectTo(meetingUrl(view) + "/public", message),
-        (status, reasons) ->
-            showErrors(
-                status,
-                open(),
-                form,
-                errors(
-                    reasons,
-                    "link",
-                    "asker",
-                    "question",
-                    "happened",
-                    "checker",
-                    "reason",
-                    "looked")));
+  public Response record(FormData data) {
+    BusinessView view = open();
+    return flow(view, "")
+        .reloading(() -> flow(open(), ""))
+        .submit(
+            data,
+            options -> execute(data, options),
+            BusinessPages.meetingUrl(view) + "/public",
+            confirmation(data));
   }
 
-  private static BusinessCommand command(FormData form) {
-    return switch (form.text("do")) {
-      case "stream" -> new BusinessCommand.SetStream(form.text("link"));
+  private Outcome<BusinessView> execute(FormData data, CommandOptions options) {
+    CommandOptions dated = RECEIVED.find(data).map(options::reportedAt).orElse(options);
+    return publications.ofMeeting(user(), body, meeting).execute(command(data), dated);
+  }
+
+  private static BusinessCommand command(FormData data) {
+    return switch (data.text("do")) {
+      case "stream" -> new BusinessCommand.SetStream(LINK.find(data).orElse(""));
       case "question" ->
-          new BusinessCommand.RecordQuestion(form.text("asker"), form.text("question"));
-      case "respond" -> new BusinessCommand.AnswerQuestion(sequence(form), form.text("response"));
-      case "withdraw" -> new BusinessCommand.WithdrawBusinessEntry(sequence(form));
+          new BusinessCommand.RecordQuestion(
+              ASKER.find(data).orElse(""), QUESTION.find(data).orElse(""));
+      case "respond" ->
+          new BusinessCommand.AnswerQuestion(BusinessPages.sequence(data), data.text("response"));
+      case "withdraw" -> new BusinessCommand.WithdrawBusinessEntry(BusinessPages.sequence(data));
       case "submit" ->
           new BusinessCommand.SubmitMeeting(
-              form.person("checker"), form.text("reason"), form.is("looked", "yes"));
+              CHECKER.find(data).flatMap(PersonId::of),
+              REASON.find(data).orElse(""),
+              LOOKED.find(data).isPresent());
       case "publish" -> new BusinessCommand.PublishMeeting(true);
       case "unpublish" -> new BusinessCommand.PublishMeeting(false);
       default -> throw new BadRequestException();
     };
   }
 
-  private Response showErrors(
-      int status, BusinessView view, FormData form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        TEMPLATE,
-        layout(view, TITLE).failing(true),
-        PublicPartPage.of(view, preview(view), publication(view), form, errors));
+  private FlashMessage confirmation(FormData data) {
+    return switch (data.text("do")) {
+      case "submit" -> FlashMessage.RELEASE_SUBMITTED;
+      case "publish" ->
+          preview().pageIsOn() ? FlashMessage.MEETING_PUBLISHED : FlashMessage.RECORDED;
+      case "unpublish" -> FlashMessage.MEETING_UNPUBLISHED;
+      default -> FlashMessage.RECORDED;
+    };
   }
 
-  private BusinessView openPublic() {
-    return Optional.of(open())
+  private FormFlow flow(BusinessView view, String banner) {
+    return FormFlow.of(form -> page(view, banner))
+        .controls(LINK, ASKER, QUESTION, RECEIVED, CHECKER, REASON, LOOKED)
+        .version(view.tag());
+  }
+
+  private FormPage page(BusinessView view, String banner) {
+    return new FormPage(
+        "meetings/business/public.vm",
+        BusinessPages.layout(view, "Stream, public questions and publication").withBanner(banner),
+        PublicPartPage.of(view, preview(), publications.ofMeeting(user(), body, meeting).view()));
+  }
+
+  private BusinessService.Preview preview() {
+    return businessService.preview(user(), body, meeting).orElseThrow(NotFoundException::new);
+  }
+
+  private BusinessView open() {
+    return businessService
+        .view(user(), body, meeting)
         .filter(BusinessView::meetsInPublic)
         .orElseThrow(NotFoundException::new);
-  }
-
-  private BusinessService.Preview preview(BusinessView view) {
-    return businessService
-        .preview(view.caller().user(), body, meeting)
-        .orElseThrow(NotFoundException::new);
-  }
-
-  private Optional<MeetingPublication> publication(BusinessView view) {
-    return publications.ofMeeting(view.caller().user(), body, meeting).view();
   }
 }

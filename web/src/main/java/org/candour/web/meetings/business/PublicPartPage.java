@@ -3,24 +3,19 @@ package org.candour.web.meetings.business;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.reviews.publication.MeetingPublication;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question;
 
 /**
  * View model of a public meeting's stream, questions and publication.
  *
- * @param link the value of the stream field
+ * @param link the URL of the stream; empty if there is none
  * @param published when it was last published; empty if it is not on the public page
  * @param publication empty for anyone but the business unit and the second person
  */
@@ -29,27 +24,20 @@ public record PublicPartPage(
     String caption,
     String address,
     String link,
-    Question.Parts received,
     String published,
     BusinessService.Preview preview,
     List<MeetingPublication> publication,
-    String publicUrl,
-    FormData form,
-    String key,
-    ErrorSummary errors) {
+    String publicUrl) {
 
   static PublicPartPage of(
       BusinessView view,
       BusinessService.Preview preview,
-      Optional<MeetingPublication> publication,
-      FormData form,
-      List<FieldError> errors) {
+      Optional<MeetingPublication> publication) {
     return new PublicPartPage(
         view,
-        AbstractBusinessController.caption(view),
-        AbstractBusinessController.meetingUrl(view) + "/public",
-        form.is("do", "stream") ? form.text("link") : view.stream().orElse(""),
-        Question.Parts.of("happened", form),
+        BusinessPages.caption(view),
+        BusinessPages.meetingUrl(view) + "/public",
+        view.stream().orElse(""),
         view.published().map(LondonTime::format).orElse(""),
         preview,
         publication.stream().toList(),
@@ -57,17 +45,7 @@ public record PublicPartPage(
             "public",
             view.caller().user().partnership().value(),
             "releases",
-            preview.release().id()),
-        form,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
-  }
-
-  /** Returns the value of a question's response field. */
-  public String response(BusinessAgenda.Question question) {
-    return form.is("place", Long.toString(question.sequence())) && form.is("do", "respond")
-        ? form.text("response")
-        : question.response();
+            preview.release().id()));
   }
 
   /** A paragraph or heading of the preview. */
@@ -87,13 +65,10 @@ public record PublicPartPage(
         .toList();
   }
 
-  public List<Question.Pick> checkers(MeetingPublication state) {
+  public List<Option> checkers(MeetingPublication state) {
     return state.checkers().stream()
-        .map(
-            person ->
-                new Question.Pick(
-                    person.value(), business.name(person), form.is("checker", person.value())))
-        .sorted(Comparator.comparing(Question.Pick::label))
+        .map(person -> new Option(person.value(), business.name(person)))
+        .sorted(Comparator.comparing(Option::label))
         .toList();
   }
 

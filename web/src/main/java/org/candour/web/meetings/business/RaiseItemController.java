@@ -9,8 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
-import java.util.UUID;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.http.MaxBodySize;
@@ -18,11 +16,9 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.bodies.BodyPage;
@@ -44,47 +40,39 @@ public class RaiseItemController extends AbstractController {
 
   @GET
   public Response form() {
-    return show(200, open(), FormData.empty(), List.of());
+    return flow().show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response raise(FormData form) {
-    UpcomingBusiness upcoming = open();
-    return OutcomePage.of(
-        businessService.raise(
-            upcoming.caller().user(),
-            body,
-            ItemFormPage.add(form),
-            CommandOptionFields.options(form)),
-        after ->
-            PageResponses.redirectTo(BodyPage.url(after.caller(), body), FlashMessage.ITEM_RAISED),
-        (status, reasons) -> show(status, upcoming, form, ItemFormPage.atFields(reasons)));
+  public Response raise(FormData data) {
+    return flow()
+        .submit(
+            data,
+            options -> businessService.raise(user(), body, ItemForm.add(data), options),
+            after ->
+                PageResponses.redirectTo(
+                    BodyPage.url(after.caller(), body), FlashMessage.ITEM_RAISED));
   }
 
-  private UpcomingBusiness open() {
-    return businessService
-        .upcoming(user(), body)
-        .filter(UpcomingBusiness::mayRaise)
-        .orElseThrow(NotFoundException::new);
+  private FormFlow flow() {
+    UpcomingBusiness upcoming =
+        businessService.upcoming(user(), body).orElseThrow(NotFoundException::new);
+    require(upcoming.mayRaise());
+    return ItemForm.flow(() -> page(upcoming));
   }
 
-  private Response show(
-      int status, UpcomingBusiness upcoming, FormData form, List<FieldError> errors) {
+  private FormPage page(UpcomingBusiness upcoming) {
     Link group = Link.to(upcoming.rules().body().name(), BodyPage.url(upcoming.caller(), body));
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "meetings/business/form.vm",
-        MeetingPage.subpage(upcoming.caller(), group, TITLE).failing(!errors.isEmpty()),
-        new ItemFormPage(
+        MeetingPage.subpage(upcoming.caller(), group, TITLE),
+        new ItemForm.View(
             group.text(),
             TITLE,
             group.href(),
-            ItemFormPage.kinds(upcoming.rules(), form),
-            List.of(),
-            true,
-            form,
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+            ItemForm.kinds(upcoming.rules()),
+            /* asksPublic= */ false,
+            /* asksReference= */ true));
   }
 }

@@ -45,7 +45,7 @@ record BallotFields(
 
   private Headcount headcount() {
     return constitution()
-        .map(c -> c.voting().electorate())
+        .map(rules -> rules.voting().electorate())
         .orElse(Electorate.members())
         .among(item.sitting().present());
   }
@@ -71,13 +71,16 @@ record BallotFields(
   List<DecisionPage.Ballot> list() {
     return Stream.concat(
             voters().stream()
-                .map(a -> ballot(VOTE + a.person().value(), name(a), a.terms().name())),
-            castingVoter().map(a -> ballot(CASTING, name(a), "Casting vote, if there is a tie")))
+                .map(
+                    voter ->
+                        new DecisionPage.Ballot(
+                            VOTE + voter.person().value(), name(voter), voter.terms().name())),
+            castingVoter()
+                .map(
+                    voter ->
+                        new DecisionPage.Ballot(
+                            CASTING, name(voter), "Casting vote, if there is a tie")))
         .toList();
-  }
-
-  private DecisionPage.Ballot ballot(String field, String who, String what) {
-    return new DecisionPage.Ballot(field, who, what, formData.text(field));
   }
 
   /** Returns the chair, if the framework gives them a casting vote on this business. */
@@ -91,24 +94,27 @@ record BallotFields(
         .flatMap(rule -> item.sitting().chairing().stream().limit(1));
   }
 
-  private String name(Attendee a) {
-    return PersonNames.nameOf(meeting.names(), a.person(), a.shownAs());
+  private String name(Attendee voter) {
+    return PersonNames.nameOf(meeting.names(), voter.person(), voter.shownAs());
   }
 
   /** Returns the framework's voting rule as text. */
   String rule() {
-    return constitution().map(c -> c.voting().displayText()).orElse("");
+    return constitution().map(rules -> rules.voting().displayText()).orElse("");
   }
 
   private Optional<Constitution> constitution() {
     return Optional.ofNullable(meeting.framework().bodies().get(meeting.status().body()))
-        .map(c -> c.on(business));
+        .map(rules -> rules.on(business));
   }
 
   List<Vote> votes() {
     return Stream.concat(
             voters().stream().flatMap(this::vote),
-            castingVoter().flatMap(a -> parseBallot(CASTING).map(b -> Vote.casting(a.person(), b))))
+            castingVoter()
+                .flatMap(
+                    voter ->
+                        parseBallot(CASTING).map(ballot -> Vote.casting(voter.person(), ballot))))
         .toList();
   }
 
@@ -129,9 +135,9 @@ record BallotFields(
     boolean unknown =
         list().stream()
             .anyMatch(
-                b ->
-                    !formData.text(b.name()).isEmpty()
-                        && parseBallot(b.name()).findFirst().isEmpty());
+                ballot ->
+                    !formData.text(ballot.name()).isEmpty()
+                        && parseBallot(ballot.name()).findFirst().isEmpty());
     return unknown
         ? List.of(FieldError.input("votes", "Choose for, against or abstained for each vote"))
         : List.of();
@@ -208,7 +214,7 @@ record BallotFields(
   }
 
   private Stream<Vote> vote(Attendee voter) {
-    return cast(voter).map(b -> new Vote(voter.person(), voter.seat().orElseThrow(), b));
+    return cast(voter).map(ballot -> new Vote(voter.person(), voter.seat().orElseThrow(), ballot));
   }
 
   private Stream<Ballot> cast(Attendee voter) {
@@ -217,26 +223,23 @@ record BallotFields(
 
   private Stream<Ballot> parseBallot(String field) {
     String sent = formData.text(field);
-    return Stream.of(Ballot.values()).filter(b -> b.name().equals(sent));
+    return Stream.of(Ballot.values()).filter(ballot -> ballot.name().equals(sent));
   }
 
   List<AnswerLine> lines() {
-    return Stream.concat(
-            voters().stream()
-                .map(
-                    a ->
-                        new AnswerLine(
-                            name(a),
-                            cast(a).map(BallotFields::label).findFirst().orElse("Did not vote"))),
-            castingVoter()
-                .flatMap(
-                    a ->
-                        parseBallot(CASTING)
-                            .map(
-                                b ->
-                                    new AnswerLine(
-                                        name(a) + ", casting vote", BallotFields.label(b)))))
-        .toList();
+    List<AnswerLine> lines = new ArrayList<>();
+    for (Attendee voter : voters()) {
+      lines.add(
+          new AnswerLine(
+              name(voter),
+              cast(voter).map(BallotFields::label).findFirst().orElse("Did not vote")));
+    }
+    Optional<Attendee> chair = castingVoter().findFirst();
+    Optional<Ballot> casting = parseBallot(CASTING).findFirst();
+    if (chair.isPresent() && casting.isPresent()) {
+      lines.add(new AnswerLine(name(chair.get()) + ", casting vote", label(casting.get())));
+    }
+    return lines;
   }
 
   private static String label(Ballot ballot) {

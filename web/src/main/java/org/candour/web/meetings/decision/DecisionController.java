@@ -10,12 +10,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import org.candour.application.cases.CaseService;
-import org.candour.application.cases.CaseView;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
@@ -24,12 +20,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormStage;
-import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingPage;
 
@@ -58,101 +49,56 @@ public class DecisionController extends AbstractController {
       @QueryParam("option") @DefaultValue("") String option,
       @QueryParam("basis") @DefaultValue("") String basis,
       @QueryParam("stage") @DefaultValue("") String stage) {
-    MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
-    begun.putSingle("option", option);
-    begun.putSingle("basis", basis);
-    FormData formData = new FormData(begun);
-    DecisionForm form = form(formData);
-    if (!stage.isEmpty() && !form.isChosen()) {
-      return show(422, form, DecisionStage.CHOOSE, List.of(DecisionForm.notChosen()));
+    FormData data = FormData.empty().with("option", option).with("basis", basis);
+    DecisionForm form = open();
+    if (stage.isEmpty() && form.option().find(data).isEmpty()) {
+      return form.choiceFlow().show(data);
     }
-    return show(
-        200,
-        form.prefilled(),
-        form.isChosen() ? DecisionStage.ANSWER : DecisionStage.CHOOSE,
-        List.of());
+    return form.choiceFlow().ifValid(data, () -> form.decisionFlow().show(form.prefill(data)));
   }
 
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData formData) {
-    DecisionForm form = form(formData);
-    List<FieldError> errors = form.errors();
-    FormStage at = FormStage.of(formData, errors);
-    if (at != FormStage.SEND) {
-      DecisionStage stage = at == FormStage.CHECK ? DecisionStage.CHECK : DecisionStage.ANSWER;
-      return show(errors.isEmpty() ? 200 : 422, form, stage, errors);
-    }
-    if (!CommandOptionFields.hasVersionTag(formData)) {
-      return show(
-          428, form, DecisionStage.ANSWER, List.of(CommandOptionFields.missingVersionError()));
-    }
-    return OutcomePage.of(
-        meetingService.execute(
-            user(), body, meeting, form.command(), CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(
-                MeetingPage.address(view.caller(), body, meeting), FlashMessage.DECIDED),
-        (status, reasons) -> {
-          DecisionForm again = form(formData);
-          return show(
-              status, again, DecisionStage.ANSWER, reasons.stream().map(again::errors).toList());
-        });
+  public Response send(FormData data) {
+    DecisionForm form = open();
+    return form.decisionFlow()
+        .reloading(() -> open().decisionFlow())
+        .submit(
+            data,
+            options -> meetingService.execute(user(), body, meeting, form.command(data), options),
+            MeetingPage.address(form.meeting()),
+            FlashMessage.DECIDED);
   }
 
   @GET
   @Path("disagree")
   public Response disagreement() {
-    return show(200, form(FormData.empty()), DecisionStage.DISAGREE, List.of());
+    return open().disagreementFlow().show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("disagree")
-  public Response disagree(FormData formData) {
-    DecisionForm form = form(formData);
-    if (!form.validateDisagreement().isEmpty()) {
-      return show(422, form, DecisionStage.DISAGREE, form.validateDisagreement());
-    }
-    if (!CommandOptionFields.hasVersionTag(formData)) {
-      return show(
-          428, form, DecisionStage.DISAGREE, List.of(CommandOptionFields.missingVersionError()));
-    }
-    return OutcomePage.of(
-        meetingService.execute(
-            user(), body, meeting, form.disagreement(), CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(
-                MeetingPage.address(view.caller(), body, meeting), FlashMessage.DISAGREED),
-        (status, reasons) -> {
-          DecisionForm again = form(formData);
-          return show(
-              status, again, DecisionStage.DISAGREE, reasons.stream().map(again::errors).toList());
-        });
+  public Response disagree(FormData data) {
+    DecisionForm form = open();
+    return form.disagreementFlow()
+        .reloading(() -> open().disagreementFlow())
+        .submit(
+            data,
+            options ->
+                meetingService.execute(user(), body, meeting, form.disagreement(data), options),
+            MeetingPage.address(form.meeting()),
+            FlashMessage.DISAGREED);
   }
 
-  private Response show(
-      int status, DecisionForm form, DecisionStage stage, List<FieldError> errors) {
-    DecisionPage page = form.page(errors);
-    return PageResponses.show(
-        status,
-        "meetings/decision/" + stage.template(),
-        MeetingPage.subpage(form.meeting().caller(), form.meeting(), page.step())
-            .failing(!errors.isEmpty()),
-        page);
-  }
-
-  private DecisionForm form(FormData formData) {
-    MeetingView at = openMeeting(body, meeting);
-    ItemStanding standing = at.status().item(item).orElseThrow(NotFoundException::new);
-    String listed =
-        at.cases().containsKey(standing.caseId())
-            ? at.cases().get(standing.caseId()).reference()
-            : "";
-    CaseView view =
-        caseService.view(user(), listed, ReadKind.CASE).orElseThrow(NotFoundException::new);
-    return DecisionForm.of(at, standing, view, view.caller(), formData)
+  private DecisionForm open() {
+    MeetingView meetingView = openMeeting(body, meeting);
+    ItemStanding standing = meetingView.status().item(item).orElseThrow(NotFoundException::new);
+    return meetingView
+        .label(standing)
+        .flatMap(label -> caseService.view(user(), label.reference(), ReadKind.CASE))
+        .flatMap(caseView -> DecisionForm.of(meetingView, standing, caseView))
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -1,24 +1,24 @@
 package org.candour.web.meetings.decision;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.request.Caller;
-import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.reviews.reports.RecordedAnswers;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
@@ -33,40 +33,38 @@ import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
 import org.candour.web.meetings.ChallengeView;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.reviews.documents.StepDocuments;
 
-/**
- * The form for a decision at a meeting: its questions, the answers so far and the resulting
- * command.
- */
+/** The forms for a decision at a meeting: their pages, their checks and the resulting commands. */
 record DecisionForm(
     MeetingView meeting,
     ItemStanding item,
     CaseView view,
     ReviewStatus review,
-    Step.Decision step,
-    Caller caller,
-    FormData formData) {
+    Step.Decision step) {
+  private static final Control<String> DISAGREEMENT =
+      Control.narrative("reason", "The reason").required("Say what is not agreed");
+  private static final Control<EventTime> DECIDED_ON =
+      Control.dateTime("happened", "The date it happened")
+          .onlyIf(data -> data.is("basis", "report"));
 
-  static Optional<DecisionForm> of(
-      MeetingView meeting, ItemStanding item, CaseView view, Caller caller, FormData formData) {
-    return view.assessment()
-        .review(item.review())
-        .flatMap(
-            r ->
-                r.type()
-                    .step(item.step())
-                    .flatMap(DecisionForm::asDecision)
-                    .map(s -> new DecisionForm(meeting, item, view, r, s, caller, formData)));
+  static Optional<DecisionForm> of(MeetingView meeting, ItemStanding item, CaseView view) {
+    Optional<ReviewStatus> review = view.assessment().review(item.review());
+    return review
+        .flatMap(status -> status.type().step(item.step()))
+        .flatMap(DecisionForm::asDecision)
+        .map(step -> new DecisionForm(meeting, item, view, review.orElseThrow(), step));
   }
 
   /**
@@ -95,56 +93,101 @@ record DecisionForm(
     return review.type().step(step.id()).filter(Step.Endorsement.class::isInstance).isPresent();
   }
 
-  DecisionPage page(List<FieldError> errors) {
-    String at = MeetingPage.address(caller, meeting.status().body(), meeting.status().meeting());
-    Optional<Offer> offer = offer();
+  /** The choice of an option, which records nothing. */
+  FormFlow choiceFlow() {
+    return FormFlow.of(form -> page("meetings/decision/choose.vm", form)).controls(option());
+  }
+
+  /** The answers and votes for the chosen option, and then their check. */
+  FormFlow decisionFlow() {
+    return commandFlow("meetings/decision/answer.vm")
+        .controls(option())
+        .check(data -> FormAnswers.allowingDepartures(questions(data), data).errors())
+        .check(this::checkSitting)
+        .acceptingPastEvent()
+        .preview(this::checkPage);
+  }
+
+  FormFlow disagreementFlow() {
+    return commandFlow("meetings/decision/disagree.vm")
+        .controls(DISAGREEMENT)
+        .check(data -> ballots(data).validate())
+        .acceptingPastEvent();
+  }
+
+  private FormFlow commandFlow(String template) {
+    return FormFlow.of(form -> page(template, form))
+        .requiredVersion(meeting.tag())
+        .refusals(reasons -> reasons.stream().map(this::toFieldError).toList());
+  }
+
+  Control<DecisionOption> option() {
+    return Control.choice("option", step.options(), DecisionOption::id, "Choose what is decided");
+  }
+
+  FormPage checkPage(FormData data) {
+    return page("meetings/decision/check.vm", new FormView(data, List.of(), meeting.tag()));
+  }
+
+  private FormPage page(String template, FormView form) {
+    return new FormPage(
+        template, MeetingPage.subpage(meeting.caller(), meeting, step.name()), model(form));
+  }
+
+  DecisionPage model(FormView form) {
+    FormData data = form.data();
+    String meetingUrl = MeetingPage.address(meeting);
+    BallotFields ballots = ballots(data);
+    List<Question> questions =
+        questions(data).stream()
+            .map(
+                question ->
+                    StepDocuments.question(view, review.review(), question, data, form.errors()))
+            .toList();
     return new DecisionPage(
-        view.reference(),
         CaseHeader.name(view),
         step.name(),
-        at + Urls.of("items", item.item()),
-        at,
+        meetingUrl + Urls.of("items", item.item()),
+        meetingUrl,
         ReasonView.of(step.rule()),
-        obstacles().stream()
-            .map(
-                reason ->
-                    (reason.message() + reason.remedy().map(" "::concat).orElse(""))
-                        .replaceFirst("\\.$", ""))
-            .toList(),
-        item.quorum().message(),
-        item.quorum().allows(),
+        background(),
+        readiness(form),
+        options(data),
+        option().find(data).map(DecisionOption::label).orElse(""),
+        new DecisionPage.Answers(questions, adoptable(data), answers(data)),
+        new DecisionPage.Votes(
+            ballots.rule(), ballots.list(), ballots.withoutVote(), ballots.lines()),
+        escalatesTo());
+  }
+
+  private DecisionPage.Background background() {
+    return new DecisionPage.Background(
         settles(),
-        ChallengeView.of(
-            Challenge.unanswered(view.history()),
-            caller,
-            view.reference(),
-            ChallengeView.mayAnswer(view)),
+        ChallengeView.unanswered(view),
         OutstandingReturnsWarning.of(view, item.review()),
         EarlierDecision.answeredBy(view, review, step.id()),
         PlanSummary.of(view, item.review(), step),
         StepDocuments.atMeeting(view, review, step.id()),
-        offer.map(o -> ReasonView.of(o.refused())).orElse(List.of()),
-        options(),
-        step.option(formData.text("option")).map(o -> o.label()).orElse(""),
-        formData.text("option"),
-        formData.text("basis"),
-        questions().stream().map(a -> question(a, errors)).toList(),
         review.tests().stream()
-            .map(t -> new AnswerLine(t.test().name(), TestView.label(t.finding().answer())))
-            .toList(),
-        ballots().list(),
-        ballots().withoutVote(),
-        ballots().rule(),
-        FieldError.messageFor("votes", errors),
-        adoptable(),
-        escalatesTo(),
-        formData.text("reason"),
-        FieldError.messageFor("reason", errors),
-        answers(),
-        ballots().lines(),
-        formData.carried(),
-        CommandOptionFields.of(formData, needsOverrideReason(errors), meeting.tag(), errors),
-        ErrorSummary.of(errors));
+            .map(
+                result ->
+                    new AnswerLine(result.test().name(), TestView.label(result.finding().answer())))
+            .toList());
+  }
+
+  private DecisionPage.Readiness readiness(FormView form) {
+    List<String> outstanding =
+        obstacles(form.data()).stream()
+            .map(reason -> reason.message() + reason.remedy().map(" "::concat).orElse(""))
+            .map(text -> text.replaceFirst("\\.$", ""))
+            .toList();
+    List<Reason> refused = offer().map(Offer::refused).orElse(List.of());
+    return new DecisionPage.Readiness(
+        outstanding,
+        item.quorum().message(),
+        item.quorum().allows(),
+        ReasonView.of(refused),
+        form.asksWhy() || refused.stream().anyMatch(ReasonView::isOverridableByAnyUser));
   }
 
   /**
@@ -192,102 +235,83 @@ record DecisionForm(
             + ". This decision settles the disagreement.";
   }
 
-  private BallotFields ballots() {
+  private BallotFields ballots(FormData data) {
     Facts facts = view.assessment().facts();
-    return new BallotFields(meeting, item, step.businessIn(facts), facts, formData);
+    return new BallotFields(meeting, item, step.businessIn(facts), facts, data);
+  }
+
+  private Act act() {
+    if (isEndorsement()) {
+      return Act.ENDORSE;
+    }
+    return escalationLevel().isPresent() ? Act.SETTLE_DISAGREEMENT : Act.DECIDE;
   }
 
   private Optional<Offer> offer() {
-    Act act =
-        isEndorsement()
-            ? Act.ENDORSE
-            : escalationLevel().isPresent() ? Act.SETTLE_DISAGREEMENT : Act.DECIDE;
+    Act act = act();
     return review.offers().stream()
-        .filter(o -> o.act() == act && o.step().equals(step.id()))
+        .filter(offer -> offer.act() == act && offer.step().equals(step.id()))
         .findFirst();
   }
 
-  private List<OptionView> options() {
-    return offer()
-        .map(Offer::options)
-        .orElse(
-            step.options().stream()
-                .map(o -> new Offer.Choice(o.id(), o.label(), List.of(), Optional.empty()))
-                .toList())
-        .stream()
-        .map(o -> OptionView.of(o, formData.text("option")))
+  private List<OptionView> options(FormData data) {
+    List<Offer.Choice> unrestricted =
+        step.options().stream()
+            .map(
+                option ->
+                    new Offer.Choice(option.id(), option.label(), List.of(), Optional.empty()))
+            .toList();
+    return offer().map(Offer::options).orElse(unrestricted).stream()
+        .map(choice -> OptionView.of(choice, data.text("option")))
         .toList();
   }
 
-  boolean isChosen() {
-    return step.option(formData.text("option")).isPresent();
-  }
-
-  private List<PathwayQuestion> questions() {
+  private List<PathwayQuestion> questions(FormData data) {
     return step.questions().stream()
         .filter(step.items()::shows)
-        .filter(a -> a.applies(formData.text("option"), view.assessment().facts()))
-        .map(a -> a.in(view.assessment().facts()))
+        .filter(question -> question.applies(data.text("option"), view.assessment().facts()))
+        .map(question -> question.in(view.assessment().facts()))
         .toList();
   }
 
-  private Question question(PathwayQuestion question, List<FieldError> errors) {
-    return StepDocuments.question(view, review.review(), question, formData, errors);
+  private List<Option> adoptable(FormData data) {
+    AdoptableReports reports = new AdoptableReports(view, item, escalationLevel().isPresent());
+    return reports.of(data.text("option")).stream()
+        .map(
+            entry ->
+                new Option(
+                    Long.toString(entry.sequence()),
+                    "Entry " + entry.sequence() + ", " + entry.metadata().happened().displayText()))
+        .toList();
   }
 
-  private List<Question.Pick> adoptable() {
-    return new AdoptableReports(view, item, escalationLevel().isPresent())
-        .of(formData.text("option")).stream()
-            .map(
-                e ->
-                    new Question.Pick(
-                        Long.toString(e.sequence()),
-                        "Entry " + e.sequence() + ", " + e.metadata().happened().displayText(),
-                        formData.is("adopts", Long.toString(e.sequence()))))
-            .toList();
-  }
-
-  private boolean needsOverrideReason(List<FieldError> errors) {
-    return offer().stream()
-            .flatMap(o -> o.refused().stream())
-            .anyMatch(ReasonView::isOverridableByAnyUser)
-        || errors.stream().anyMatch(FieldError::overridable);
-  }
-
-  private List<AnswerLine> answers() {
+  private List<AnswerLine> answers(FormData data) {
     List<AnswerLine> lines = new ArrayList<>();
     lines.addAll(
         AnswerLine.of(
-            questions().stream().map(PathwayQuestion::field).toList(),
-            FormAnswers.of(questions(), formData).values()));
-    if (formData.is("basis", "report")) {
-      CommandOptionFields.options(formData)
-          .happened()
-          .ifPresent(w -> lines.add(new AnswerLine("Date of the decision", w.displayText())));
-    }
+            questions(data).stream().map(PathwayQuestion::field).toList(),
+            FormAnswers.of(questions(data), data).values()));
+    DECIDED_ON
+        .find(data)
+        .ifPresent(time -> lines.add(new AnswerLine("Date of the decision", time.displayText())));
     return lines;
   }
 
-  List<FieldError> errors() {
+  /** Checks the declarations, the chair and the votes. */
+  List<FieldError> checkSitting(FormData data) {
     List<FieldError> errors = new ArrayList<>();
-    if (!isChosen()) {
-      errors.add(notChosen());
+    for (Reason reason : obstacles(data)) {
+      errors.add(FieldError.of(reason, reason.field().filter("votes"::equals).orElse("")));
     }
-    errors.addAll(FormAnswers.allowingDepartures(questions(), formData).errors());
-    List<FieldError> invalidVotes = ballots().validate();
-    obstacles()
-        .forEach(
-            reason ->
-                errors.add(
-                    FieldError.of(reason, reason.field().filter("votes"::equals).orElse(""))));
-    errors.addAll(invalidVotes.isEmpty() ? ballots().checkCarried(escalationRule()) : invalidVotes);
-    errors.addAll(CommandOptionFields.validate(formData));
+    BallotFields ballots = ballots(data);
+    List<FieldError> invalidVotes = ballots.validate();
+    errors.addAll(invalidVotes.isEmpty() ? ballots.checkCarried(escalationRule()) : invalidVotes);
     return errors;
   }
 
   /** Warns before the check page. A decision that is reported afterwards is flagged instead. */
-  private List<Reason> obstacles() {
-    return formData.is("basis", "report") ? List.of() : ballots().obstacles(view.reference());
+  private List<Reason> obstacles(FormData data) {
+    return data.is("basis", "report") ? List.of() : ballots(data).obstacles(view.reference());
   }
 
   private Optional<Rule> escalationRule() {
@@ -296,34 +320,21 @@ record DecisionForm(
         .map(EscalationPath::rule);
   }
 
-  /** Returns the form with the answers that the record already holds, for the user to edit. */
-  DecisionForm prefilled() {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(formData.fields());
+  /** Adds the answers that the record already holds, for the user to edit. */
+  FormData prefill(FormData chosen) {
     RecordedAnswers recorded = new RecordedAnswers(view, review, item.sitting(), meeting.names());
-    recorded
-        .suggestions(questions())
-        .forEach((id, text) -> fields.putSingle(FormAnswers.ANSWER + id, text));
-    return new DecisionForm(meeting, item, view, review, step, caller, new FormData(fields));
-  }
-
-  static FieldError notChosen() {
-    return FieldError.input("option", "Choose what is decided");
-  }
-
-  List<FieldError> validateDisagreement() {
-    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength("reason", formData));
-    errors.addAll(ballots().validate());
-    errors.addAll(CommandOptionFields.validate(formData));
-    if (formData.text("reason").isEmpty()) {
-      errors.add(0, FieldError.input("reason", "Say what is not agreed"));
+    FormData data = chosen;
+    for (Map.Entry<String, String> answer : recorded.suggestions(questions(chosen)).entrySet()) {
+      data = data.with(FormAnswers.ANSWER + answer.getKey(), answer.getValue());
     }
-    return errors;
+    return data;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
+  private FieldError toFieldError(Reason reason) {
     String field = reason.field().orElse("");
-    boolean asked = step.questions().stream().anyMatch(a -> a.field().id().equals(field));
+    boolean asked =
+        step.questions().stream().anyMatch(question -> question.field().id().equals(field));
     return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
   }
 
@@ -335,21 +346,21 @@ record DecisionForm(
     };
   }
 
-  MeetingCommand command() {
+  MeetingCommand command(FormData data) {
     Optional<Long> adopts =
-        Optional.of(formData.text("adopts"))
+        Optional.of(data.text("adopts"))
             .filter(sequenceNumber -> sequenceNumber.matches("\\d{1,9}"))
             .map(Long::valueOf);
     return new AgendaCommand.DecideItem(
         item.item(),
-        formData.text("option"),
-        FormAnswers.of(questions(), formData).values(),
-        ballots().votes(),
+        data.text("option"),
+        FormAnswers.of(questions(data), data).values(),
+        ballots(data).votes(),
         adopts);
   }
 
-  MeetingCommand disagreement() {
+  MeetingCommand disagreement(FormData data) {
     return new AgendaCommand.DisagreeOnItem(
-        item.item(), formData.text("reason"), ballots().votes());
+        item.item(), DISAGREEMENT.get(data), ballots(data).votes());
   }
 }

@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
@@ -22,12 +21,14 @@ import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class MinutesController extends AbstractController {
-  private static final String TEXT = "text";
+  private static final Control<String> TEXT = Control.text("text");
+  private static final Control<String> REASON = Control.text("reason");
 
   @Inject MinutesService minutesService;
 
@@ -48,63 +50,51 @@ public class MinutesController extends AbstractController {
 
   @GET
   public Response newest(@QueryParam("done") @Nullable String done) {
-    return show(200, Optional.empty(), FormData.empty(), List.of(), done);
+    return flow(open(Optional.empty()), FlashMessage.textFor(done)).show();
   }
 
   @GET
   @Path("versions/{version: [0-9]{1,6}}")
   public Response version(@PathParam("version") int version) {
-    return show(200, Optional.of(version), FormData.empty(), List.of(), null);
+    return flow(open(Optional.of(version)), "").show();
   }
 
-  private Response show(
-      int status,
-      Optional<Integer> version,
-      FormData formData,
-      List<FieldError> errors,
-      @Nullable String done) {
-    MinutesView view = open(version);
-    return PageResponses.show(
-        status,
-        "minutes/minutes.vm",
-        MinutesPage.layout(view, MinutesPaper.title(view))
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        MinutesPage.of(view, formData, errors));
+  private static FormFlow flow(MinutesView view, String banner) {
+    Page layout = MinutesPage.layout(view, MinutesPaper.title(view)).withBanner(banner);
+    return FormFlow.of(form -> new FormPage("minutes/minutes.vm", layout, MinutesPage.of(view)))
+        .controls(REASON);
   }
 
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response act(FormData formData) {
-    open(Optional.empty());
-    boolean sends = formData.is("do", "send");
-    boolean confirms = formData.is("do", "confirm");
-    MinutesCommand command =
-        sends
-            ? new MinutesCommand.SendMinutes(formData.person("chair"))
-            : new MinutesCommand.AnswerMinutes(
-                sequence(formData), confirms, confirms ? "" : formData.text("reason"));
-    return OutcomePage.of(
-        execute(formData, command),
-        view ->
-            PageResponses.redirectTo(
-                MinutesPage.address(view),
-                sends
-                    ? FlashMessage.MINUTES_SENT
-                    : confirms ? FlashMessage.MINUTES_CONFIRMED : FlashMessage.MINUTES_RETURNED),
-        (status, reasons) ->
-            show(
-                status,
-                Optional.empty(),
-                formData,
-                reasons.stream()
-                    .map(
-                        reason ->
-                            FieldError.of(
-                                reason, reason.field().filter("reason"::equals).orElse("")))
-                    .toList(),
-                null));
+    return switch (formData.text("do")) {
+      case "send" ->
+          submit(
+              formData,
+              new MinutesCommand.SendMinutes(formData.person("chair")),
+              FlashMessage.MINUTES_SENT);
+      case "confirm" ->
+          submit(
+              formData,
+              new MinutesCommand.AnswerMinutes(sequence(formData), true, ""),
+              FlashMessage.MINUTES_CONFIRMED);
+      default ->
+          submit(
+              formData,
+              new MinutesCommand.AnswerMinutes(
+                  sequence(formData), false, REASON.find(formData).orElse("")),
+              FlashMessage.MINUTES_RETURNED);
+    };
+  }
+
+  private Response submit(FormData formData, MinutesCommand command, FlashMessage message) {
+    MinutesView view = open(Optional.empty());
+    return flow(view, "")
+        .reloading(() -> flow(open(Optional.empty()), ""))
+        .submit(
+            formData, options -> execute(formData, command), MinutesPage.address(view), message);
   }
 
   private static long sequence(FormData formData) {
@@ -119,57 +109,47 @@ public class MinutesController extends AbstractController {
   @Path("parts/{part}")
   public Response part(@PathParam("part") String part) {
     MinutesView view = draft();
-    MinutesPart minutesPart = part(view, part);
-    return part(200, view, minutesPart, minutesPart.text(), "", List.of());
+    return partFlow(view, part).show(FormData.empty().with(TEXT.name(), part(view, part).text()));
   }
 
   @POST
   @Path("parts/{part}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(@PathParam("part") String part, FormData formData) {
-    part(draft(), part);
-    Outcome<MinutesView> outcome =
-        execute(
+    MinutesView view = draft();
+    MinutesCommand command =
+        new MinutesCommand.WriteMinutes(
+            part, TEXT.find(formData).orElse(""), formData.text("seen"));
+    return partFlow(view, part)
+        .reloading(() -> partFlow(draft(), part))
+        .submit(
             formData,
-            new MinutesCommand.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
-    return OutcomePage.of(
-        outcome,
-        view -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.MINUTES_WRITTEN),
-        (status, reasons) -> {
-          MinutesView view = draft();
-          MinutesPart now = part(view, part);
-          return part(
-              status,
-              view,
-              now,
-              formData.text(TEXT),
-              outcome instanceof Outcome.Changed<MinutesView> ? now.text() : "",
-              reasons.stream().map(reason -> FieldError.of(reason, TEXT)).toList());
-        });
+            options -> execute(formData, command),
+            MinutesPage.address(view),
+            FlashMessage.MINUTES_WRITTEN);
   }
 
-  private Response part(
-      int status,
-      MinutesView view,
-      MinutesPart part,
-      String text,
-      String meanwhile,
-      List<FieldError> errors) {
+  private static FormFlow partFlow(MinutesView view, String id) {
+    MinutesPart part = part(view, id);
+    return FormFlow.of(form -> partPage(view, part, form))
+        .version(part.versionTag())
+        .refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList());
+  }
+
+  private static FormPage partPage(MinutesView view, MinutesPart part, FormView form) {
     String address = MinutesPage.address(view);
-    return PageResponses.show(
-        status,
+    boolean changedMeanwhile =
+        !form.errors().isEmpty() && !form.value("seen").equals(part.versionTag());
+    return new FormPage(
         "minutes/part.vm",
-        MinutesPage.layout(view, "Notes: " + part.title()).failing(!errors.isEmpty()),
+        MinutesPage.layout(view, "Notes: " + part.title()),
         new MinutesPartPage(
             MinutesPaper.title(view),
             MinutesPage.part(part, view, address),
             address + Urls.of("parts", part.id()),
             MinutesPage.version(address, view.version()),
-            text,
-            part.versionTag(),
-            meanwhile,
-            FieldError.messageFor(TEXT, errors),
-            ErrorSummary.of(errors)));
+            changedMeanwhile ? part.text() : ""));
   }
 
   private static MinutesPart part(MinutesView view, String id) {
@@ -180,9 +160,7 @@ public class MinutesController extends AbstractController {
   private MinutesView draft() {
     MinutesView newest = open(Optional.empty());
     MinutesView view = newest.writes() ? newest : open(Optional.of(newest.confirmed() + 1));
-    if (!view.writes()) {
-      throw new NotFoundException();
-    }
+    require(view.writes());
     return view;
   }
 

@@ -7,16 +7,12 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
-import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.document.pdf.Passage;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.packs.PackPage;
@@ -31,16 +27,11 @@ import org.candour.web.records.erasure.StoredDataForm;
  * @param status text saying whether they can be relied on
  * @param look the style: draft, sent or confirmed
  * @param returnReason why they were returned; empty if they were not
- * @param writes whether the user may edit and send them
- * @param confirms whether they await the user's confirmation
  * @param declarations links to the declarations without which some items are not shown
- * @param readEnough whether the user is shown enough to confirm them
- * @param sequence the sequence number of the entry that sent them
  * @param correct the URL that starts the next version; empty if the user may not
  * @param erase the URL for erasing notes; empty if the user may not
  * @param storedData where the business unit erases comments, drafts and unconfirmed versions
  * @param others links to the other versions
- * @param reason the requested changes, as submitted
  */
 public record MinutesPage(
     String title,
@@ -52,18 +43,23 @@ public record MinutesPage(
     String leftOut,
     List<Link> declarations,
     List<Part> parts,
-    boolean writes,
-    boolean confirms,
-    boolean readEnough,
-    long sequence,
-    List<Pick> chairs,
+    Approval approval,
     String correct,
     String erase,
     String storedData,
-    List<Link> others,
-    String reason,
-    String reasonError,
-    ErrorSummary errors) {
+    List<Link> others) {
+  /**
+   * The user's part in getting the minutes confirmed.
+   *
+   * @param canSend whether they may edit and send them
+   * @param chairs the people to whom they can be sent
+   * @param awaitsUser whether they were sent to the user
+   * @param canConfirm whether the user is shown enough to confirm them
+   * @param sequence the sequence number of the entry that sent them
+   */
+  public record Approval(
+      boolean canSend, List<Pick> chairs, boolean awaitsUser, boolean canConfirm, long sequence) {}
+
   /**
    * One section.
    *
@@ -79,7 +75,7 @@ public record MinutesPage(
       String by,
       String edit) {}
 
-  static MinutesPage of(MinutesView view, FormData formData, List<FieldError> errors) {
+  static MinutesPage of(MinutesView view) {
     String address = address(view);
     return new MinutesPage(
         MinutesPaper.title(view),
@@ -89,33 +85,28 @@ public record MinutesPage(
         view.state().name().toLowerCase(Locale.ROOT),
         view.back(),
         view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view),
-        DeclarationLinks.forCases(view.caller(), view.undeclared(), address),
+        DeclarationLinks.forCases(view.caller(), view.omissions().undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
-        view.writes(),
-        view.confirms(),
-        view.readEnough(),
-        view.sent().map(MinutesView.Sending::sequence).orElse(0L),
-        view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
-        mayCorrect(view) ? version(address, view.confirmed() + 1) : "",
+        approval(view),
+        view.canCorrect() ? version(address, view.confirmed() + 1) : "",
         view.erases() ? version(address, view.version()) + "/erase" : "",
-        view.caller().inBusinessUnit()
+        view.caller().canErase()
             ? StoredDataForm.url(
                 view.caller(), new ErasureScope.Meeting(view.body(), view.meeting()))
             : "",
         IntStream.rangeClosed(1, view.confirmed())
             .filter(number -> number != view.version())
             .mapToObj(number -> Link.to("Version " + number, version(address, number)))
-            .toList(),
-        formData.text("reason"),
-        FieldError.messageFor("reason", errors),
-        ErrorSummary.of(errors));
+            .toList());
   }
 
-  private static boolean mayCorrect(MinutesView view) {
-    return view.state() == State.CONFIRMED
-        && view.version() == view.confirmed()
-        && view.caller().inBusinessUnit()
-        && !view.caller().closed();
+  private static Approval approval(MinutesView view) {
+    return new Approval(
+        view.writes(),
+        view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
+        view.confirms(),
+        view.omissions().allowConfirmation(),
+        view.sent().map(MinutesView.Sending::sequence).orElse(0L));
   }
 
   static String address(MinutesView view) {

@@ -11,6 +11,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.application.meetings.packs.PackService;
@@ -24,7 +25,8 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -38,23 +40,22 @@ public abstract class AbstractPacksController extends AbstractController {
   @GET
   @Heavy
   public Response list() {
-    return listPage(200, user(), List.of());
+    return listPage(List.of());
   }
 
   /** Starts building a pack and redirects to it. */
   @POST
   @Heavy
   public Response make() {
-    TenantUser user = user();
-    return OutcomePage.of(
-        packs.make(user, target()),
-        view ->
-            PageResponses.redirectTo(
-                PackPageLayout.of(view.caller(), target(), view.inCase(), view.atMeeting(), "")
-                        .address()
-                    + "/"
-                    + view.packs().size()),
-        (status, reasons) -> listPage(status, user, reasons));
+    Outcome<PackListView> outcome = packs.make(user(), target());
+    if (outcome instanceof Outcome.Done<PackListView> done) {
+      PackListView view = done.result();
+      return PageResponses.redirectTo(layout(view).address() + "/" + view.packs().size());
+    }
+    if (outcome instanceof Outcome.Refused<PackListView> refused) {
+      return listPage(refused.reasons());
+    }
+    throw new NotFoundException();
   }
 
   @GET
@@ -104,15 +105,25 @@ public abstract class AbstractPacksController extends AbstractController {
         : PageResponses.redirectTo(address + "?progress=true");
   }
 
-  private Response listPage(int status, TenantUser user, List<Reason> refusals) {
-    PackListView view = packs.list(user, target()).orElseThrow(NotFoundException::new);
-    PackPageLayout layout =
-        PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
-    return layout.declareFirst().isEmpty()
-        ? PageResponses.show(
-            status, "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals))
-        : PageResponses.redirectTo(
-            DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
+  /** Shows the list with any refusals, unless the user has to make their declarations first. */
+  private Response listPage(List<Reason> refusals) {
+    PackListView view = packs.list(user(), target()).orElseThrow(NotFoundException::new);
+    PackPageLayout layout = layout(view);
+    if (!layout.declareFirst().isEmpty()) {
+      return PageResponses.redirectTo(
+          DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
+    }
+    FormFlow flow =
+        FormFlow.of(
+            form ->
+                new FormPage(
+                    "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals)));
+    // The form has no fields, so the page states the refusals itself and has no error summary.
+    return refusals.isEmpty() ? flow.show() : flow.reject(FormData.empty(), List.of());
+  }
+
+  private static PackPageLayout layout(PackListView view) {
+    return PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
   }
 
   private static PackPageLayout layout(PackView view) {

@@ -8,28 +8,25 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.candour.application.common.command.CommandOptions;
+import java.util.Map;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.EmailAvailability;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingPage;
 
@@ -57,11 +54,12 @@ public class MeetingPacksController extends AbstractPacksController {
   @Heavy
   public Response sendForm() {
     PackDispatch dispatch = dispatch();
-    MultivaluedMap<String, String> known = new MultivaluedHashMap<>();
-    dispatch
-        .suggested()
-        .forEach((id, yes) -> known.putSingle(FormAnswers.ANSWER + id, yes ? "yes" : "no"));
-    return showSendForm(200, dispatch, new FormData(known), List.of());
+    FormData suggested = FormData.empty();
+    for (Map.Entry<String, Boolean> answer : dispatch.suggested().entrySet()) {
+      suggested =
+          suggested.with(FormAnswers.ANSWER + answer.getKey(), answer.getValue() ? "yes" : "no");
+    }
+    return flow(dispatch).show(suggested);
   }
 
   @POST
@@ -70,62 +68,36 @@ public class MeetingPacksController extends AbstractPacksController {
   @Heavy
   public Response send(FormData formData) {
     PackDispatch dispatch = dispatch();
-    FormAnswers answers = FormAnswers.allowingDepartures(dispatch.questions(), formData);
-    List<FieldError> errors = new ArrayList<>(answers.errors());
-    errors.addAll(CommandOptionFields.checkLength("why", formData));
-    if (!errors.isEmpty()) {
-      return showSendForm(422, dispatch, formData, errors);
-    }
-    // Sending is idempotent, so a double submission needs no key.
-    return OutcomePage.of(
-        packs.send(
-            dispatch.meeting().caller().user(),
-            target(),
-            new PackCommand.SendPack(answers.values()),
-            new CommandOptions(
-                EntryBasis.ACT,
-                Optional.empty(),
-                Optional.of(formData.text("why")).filter(why -> !why.isEmpty()),
-                Optional.empty(),
-                Optional.empty())),
-        sent -> {
-          SendPackPage page = sendPage(sent, formData, List.of());
-          return PageResponses.redirectTo(page.meetingUrl(), page.confirmation());
-        },
-        (status, reasons) ->
-            showSendForm(
-                status,
-                dispatch,
-                formData,
-                reasons.stream().map(reason -> fieldError(reason, dispatch)).toList()));
+    PackCommand.SendPack command =
+        new PackCommand.SendPack(FormAnswers.of(dispatch.questions(), formData).values());
+    return flow(dispatch)
+        .submit(
+            formData,
+            options -> packs.send(user(), target(), command, options),
+            sent -> {
+              SendPackPage page = sendPage(sent, FormView.empty());
+              return PageResponses.redirectTo(page.meetingUrl(), page.confirmation());
+            });
+  }
+
+  private FormFlow flow(PackDispatch dispatch) {
+    MeetingView view = dispatch.meeting();
+    Page layout = MeetingPage.subpage(view.caller(), view, "Send the pack");
+    return FormFlow.of(form -> new FormPage("packs/send.vm", layout, sendPage(dispatch, form)))
+        .check(data -> FormAnswers.allowingDepartures(dispatch.questions(), data).errors())
+        .controls(CommandOptionFields.OVERRIDE_REASON)
+        .refusals(reasons -> reasons.stream().map(reason -> fieldError(reason, dispatch)).toList());
   }
 
   private static FieldError fieldError(Reason reason, PackDispatch dispatch) {
-    return FieldError.of(
-        reason,
-        reason
-            .field()
-            .filter(
-                field ->
-                    dispatch.questions().stream()
-                        .anyMatch(question -> question.field().id().equals(field)))
-            .map(field -> FormAnswers.ANSWER + field)
-            .orElse(""));
+    String field = reason.field().orElse("");
+    boolean asked =
+        dispatch.questions().stream().anyMatch(question -> question.field().id().equals(field));
+    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : "");
   }
 
-  private Response showSendForm(
-      int status, PackDispatch dispatch, FormData formData, List<FieldError> errors) {
-    MeetingView view = dispatch.meeting();
-    return PageResponses.show(
-        status,
-        "packs/send.vm",
-        MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!errors.isEmpty()),
-        sendPage(dispatch, formData, errors));
-  }
-
-  private SendPackPage sendPage(PackDispatch dispatch, FormData formData, List<FieldError> errors) {
-    return SendPackPage.of(
-        dispatch, email.isEnabled(dispatch.meeting().caller()), formData, errors);
+  private SendPackPage sendPage(PackDispatch dispatch, FormView form) {
+    return SendPackPage.of(dispatch, email.isEnabled(dispatch.meeting().caller()), form);
   }
 
   private PackDispatch dispatch() {

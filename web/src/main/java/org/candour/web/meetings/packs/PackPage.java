@@ -26,9 +26,6 @@ import org.candour.web.common.Urls;
  * @param address the URL of this pack
  * @param all the URL of the pack list
  * @param later the newest later supplement; empty if this is the last
- * @param file the PDF's state: none, waits, made or failed
- * @param percent how much of the file is ready; 0 while it is queued
- * @param failure why the file could not be created; empty if it did not fail
  * @param progressOnly whether this is the progress page, which leaves out the parts
  * @param unsent whether the user has yet to send it to the members
  * @param declarations links to the declarations without which some papers are not shown
@@ -41,15 +38,24 @@ public record PackPage(
     String later,
     boolean readable,
     String pages,
-    String file,
-    int percent,
-    String failure,
+    Pdf pdf,
     boolean progressOnly,
     boolean unsent,
     List<Link> declarations,
     List<FrontSection> frontSheet,
     List<Block> cover,
     List<Section> sections) {
+
+  /**
+   * The progress of the pack's PDF.
+   *
+   * @param state none, waits, made or failed
+   * @param percent how much of the file is ready; 0 while it is queued
+   * @param failure why the file could not be created; empty if it did not fail
+   */
+  public record Pdf(String state, int percent, String failure) {
+    static final Pdf NONE = new Pdf("none", 0, "");
+  }
 
   /**
    * A block of text or a table.
@@ -111,9 +117,7 @@ public record PackPage(
         view.last() > view.number() ? PacksPage.name(view.last()) : "",
         view.readable(),
         PacksPage.pages(view.pages()),
-        view.file().map(file -> state(file.state())).orElse("none"),
-        view.file().map(Progress::percent).orElse(0),
-        view.file().flatMap(Progress::failure).map(PackFailure::message).orElse(""),
+        view.file().map(PackPage::toPdf).orElse(Pdf.NONE),
         progressOnly,
         unsent,
         DeclarationLinks.forCases(
@@ -121,6 +125,11 @@ public record PackPage(
         view.cover().frontSheet(),
         blocks(view.cover().passages(), List.of(), 0, number),
         sections);
+  }
+
+  private static Pdf toPdf(Progress file) {
+    return new Pdf(
+        state(file.state()), file.percent(), file.failure().map(PackFailure::message).orElse(""));
   }
 
   private static String state(State state) {
@@ -161,12 +170,13 @@ public record PackPage(
   }
 
   private static String pages(Place place, String number) {
+    if (place.pages() == 0) {
+      return "";
+    }
     int last = place.first() + place.pages() - 1;
-    return place.pages() == 0
-        ? ""
-        : place.pages() == 1
-            ? number + " " + place.first()
-            : number.replaceFirst("age$", "ages") + " " + place.first() + " to " + last;
+    return last == place.first()
+        ? number + " " + place.first()
+        : number.replaceFirst("age$", "ages") + " " + place.first() + " to " + last;
   }
 
   /** Converts passages to blocks without page numbers. */

@@ -49,7 +49,7 @@ record PackPageLayout(
           above,
           nothingToRead ? undeclared.get(0) : "",
           undeclared,
-          caller.inBusinessUnit() && !caller.closed() && !meeting.status().cancelled());
+          meeting.canSendPack());
     }
     CaseView view = inCase.orElseThrow();
     String above = CaseHeader.url(caller, view.reference());

@@ -29,7 +29,7 @@ public record PacksPage(
 
   public record Line(String name, String href, String message) {}
 
-  static PacksPage of(PackListView view, PackPageLayout layout, List<Reason> against) {
+  static PacksPage of(PackListView view, PackPageLayout layout, List<Reason> refusals) {
     return new PacksPage(
         view.title(),
         layout.address(),
@@ -39,7 +39,7 @@ public record PacksPage(
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
         layout.canSend()
             && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),
-        ReasonView.of(against));
+        ReasonView.of(refusals));
   }
 
   private static Line line(PackListView.Line pack, PackPageLayout layout) {

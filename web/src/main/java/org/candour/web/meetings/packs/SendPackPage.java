@@ -10,10 +10,7 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.MeetingTaskLinks;
@@ -27,6 +24,7 @@ import org.candour.web.meetings.MeetingTaskLinks;
  * @param emailed the names of the recipients who will be emailed
  * @param notEmailed the names of the other recipients
  * @param prefilled whether any answer is suggested from the contents of the pack
+ * @param asksWhy whether to ask why the procedure is not followed, as when a paper is missing
  */
 public record SendPackPage(
     String meeting,
@@ -42,8 +40,7 @@ public record SendPackPage(
     List<Task> tasks,
     List<Question> questions,
     boolean prefilled,
-    CommandOptionFields commandOptions,
-    ErrorSummary errors) {
+    boolean asksWhy) {
   /**
    * A task of sending the papers.
    *
@@ -57,8 +54,7 @@ public record SendPackPage(
     }
   }
 
-  static SendPackPage of(
-      PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> errors) {
+  static SendPackPage of(PackDispatch dispatch, boolean emailEnabled, FormView form) {
     Caller caller = dispatch.meeting().caller();
     MeetingStatus meeting = dispatch.meeting().status();
     String meetingUrl = MeetingPage.address(caller, meeting.body(), meeting.meeting());
@@ -81,16 +77,10 @@ public record SendPackPage(
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
         dispatch.questions().stream()
-            .map(question -> Question.of(question, formData, errors))
+            .map(question -> Question.of(question, form.data(), form.errors()))
             .toList(),
         !dispatch.suggested().isEmpty(),
-        CommandOptionFields.of(
-            formData,
-            dispatch.suggested().containsValue(false)
-                || errors.stream().anyMatch(FieldError::overridable),
-            "",
-            errors),
-        ErrorSummary.of(errors));
+        form.asksWhy() || dispatch.suggested().containsValue(false));
   }
 
   private static Task task(PackDispatch.Task task, Caller caller) {

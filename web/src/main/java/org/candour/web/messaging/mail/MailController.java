@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
 import org.candour.application.common.command.MailCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -20,11 +19,10 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -33,49 +31,59 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class MailController extends AbstractController {
+  static final Control<Boolean> DAILY =
+      Control.choice("how", List.of("each", "daily"), "Select how often you want emails")
+          .map("daily"::equals)
+          .onlyIf(data -> !isResend(data));
+
   @Inject MailService mailService;
   @Inject Config config;
   @Inject EmailAvailability email;
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    return show(200, caller(), List.of(), FlashMessage.textFor(done));
+    return FormFlow.of(form -> page(caller(), FlashMessage.textFor(done))).show();
   }
 
+  /** Saves the user's preference, or sends a failed email again. */
   @POST
-  public Response send(FormData formData) {
+  public Response send(FormData data) {
     Caller caller = caller();
-    Optional<MailCommand> command = MailPage.command(formData);
-    if (command.isEmpty()) {
-      return show(422, caller, List.of(MailPage.chooseOne()), "");
-    }
-    return OutcomePage.of(
-        mailService.execute(caller.user(), command.get(), CommandOptionFields.options(formData)),
-        view ->
-            PageResponses.redirectTo(
-                MailPage.address(caller),
-                command.get() instanceof MailCommand.SendAgain
-                    ? email.isEnabled(caller)
-                        ? FlashMessage.SENT_AGAIN
-                        : FlashMessage.NOT_SENT_AGAIN
-                    : FlashMessage.RECORDED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                reasons.stream().map(reason -> FieldError.of(reason, "")).toList(),
-                ""));
+    return FormFlow.of(form -> page(caller, ""))
+        .controls(DAILY)
+        .submit(
+            data,
+            options -> mailService.execute(user(), command(data), options),
+            MailPage.address(caller),
+            confirmation(caller, data));
   }
 
-  private Response show(int status, Caller caller, List<FieldError> errors, String done) {
-    MailView view = mailService.view(caller.user()).orElseThrow(NotFoundException::new);
-    boolean sends = email.isEnabled(caller);
+  private static boolean isResend(FormData data) {
+    return !data.text("mail").isEmpty();
+  }
+
+  static MailCommand command(FormData data) {
+    return isResend(data)
+        ? new MailCommand.SendAgain(data.text("mail"))
+        : new MailCommand.ChooseMail(DAILY.get(data));
+  }
+
+  private FlashMessage confirmation(Caller caller, FormData data) {
+    if (!isResend(data)) {
+      return FlashMessage.RECORDED;
+    }
+    return email.isEnabled(caller) ? FlashMessage.SENT_AGAIN : FlashMessage.NOT_SENT_AGAIN;
+  }
+
+  private FormPage page(Caller caller, String banner) {
+    MailView view = mailService.view(user()).orElseThrow(NotFoundException::new);
     String from =
-        sends ? config.getOptionalValue("candour.mail.from", String.class).orElse("") : "";
-    return PageResponses.show(
-        status,
+        email.isEnabled(caller)
+            ? config.getOptionalValue("candour.mail.from", String.class).orElse("")
+            : "";
+    return new FormPage(
         "mail/mail.vm",
-        Page.of(caller, MenuSection.WORK, "Emails").failing(!errors.isEmpty()).withBanner(done),
-        MailPage.of(view, caller, from, errors));
+        Page.of(caller, MenuSection.WORK, "Emails").withBanner(banner),
+        MailPage.of(view, caller, from));
   }
 }

@@ -9,6 +9,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.HashSet;
 import java.util.List;
 import org.candour.application.common.command.WebhookCommand;
 import org.candour.application.common.request.Caller;
@@ -20,10 +21,10 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -35,64 +36,72 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class WebhooksController extends AbstractController {
-  private static final String RECORDED = FlashMessage.textFor("recorded");
+  private static final Control<String> ADDRESS = Control.text("address");
+  private static final Control<List<String>> KINDS = Control.checkboxes("kinds");
 
   @Inject WebhookService webhooks;
   @Inject Config config;
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
-    Caller caller = caller();
-    return show(200, caller, view(caller), FormData.empty(), List.of(), FlashMessage.textFor(done));
+    return flow(caller(), open(), FlashMessage.textFor(done)).show();
   }
 
   @POST
-  public Response send(FormData formData) {
+  public Response send(FormData data) {
     Caller caller = caller();
-    WebhooksView before = view(caller);
-    WebhookCommand command = WebhooksPage.command(formData);
-    return OutcomePage.of(
-        webhooks.execute(caller.user(), command, CommandOptionFields.options(formData)),
-        view ->
-            view.made().isPresent()
-                // A new secret is shown only in this response, so do not redirect.
-                ? show(200, caller, view, FormData.empty(), List.of(), RECORDED)
-                : PageResponses.redirectTo(
-                    WebhooksPage.address(caller),
-                    command instanceof WebhookCommand.TellProgramAgain
-                        ? FlashMessage.TOLD_AGAIN
-                        : FlashMessage.RECORDED),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                before,
-                formData,
-                reasons.stream()
-                    .map(r -> FieldError.of(r, WebhooksPage.control(r.field())))
-                    .toList(),
-                ""));
+    WebhookCommand command = command(data);
+    return flow(caller, open(), "")
+        .submit(
+            data,
+            options -> webhooks.execute(user(), command, options),
+            view -> confirm(caller, command, view));
   }
 
-  private WebhooksView view(Caller caller) {
-    return webhooks.view(caller.user()).orElseThrow(NotFoundException::new);
+  static WebhookCommand command(FormData data) {
+    if (!data.text("renew").isEmpty()) {
+      return new WebhookCommand.RenewCallbackSecret(data.text("renew"));
+    }
+    if (!data.text("end").isEmpty()) {
+      return new WebhookCommand.TellProgramNoMore(data.text("end"));
+    }
+    if (!data.text("change").isEmpty()) {
+      return new WebhookCommand.TellProgramAgain(data.text("change"));
+    }
+    return new WebhookCommand.TellProgram(
+        ADDRESS.find(data).orElse(""), new HashSet<>(kinds(data)));
   }
 
-  private Response show(
-      int status,
-      Caller caller,
-      WebhooksView view,
-      FormData formData,
-      List<FieldError> errors,
-      String done) {
+  private static List<String> kinds(FormData data) {
+    return KINDS.find(data).orElse(List.of());
+  }
+
+  private Response confirm(Caller caller, WebhookCommand command, WebhooksView view) {
+    if (view.made().isPresent()) {
+      // A new secret is shown only in this response, so do not redirect.
+      return flow(caller, view, FlashMessage.textFor("recorded")).show();
+    }
+    return PageResponses.redirectTo(
+        WebhooksPage.address(caller),
+        command instanceof WebhookCommand.TellProgramAgain
+            ? FlashMessage.TOLD_AGAIN
+            : FlashMessage.RECORDED);
+  }
+
+  private FormFlow flow(Caller caller, WebhooksView view, String banner) {
     boolean sends = config.getOptionalValue("candour.address.public", String.class).isPresent();
     Page page = Page.of(caller, MenuSection.WORK, "Integrations");
-    return PageResponses.show(
-        status,
-        "webhooks/callbacks.vm",
-        page.withBreadcrumbs(Link.to("Emails", page.mail()))
-            .failing(!errors.isEmpty())
-            .withBanner(done),
-        WebhooksPage.of(view, caller, sends, formData, errors));
+    Page layout = page.withBreadcrumbs(Link.to("Emails", page.mail())).withBanner(banner);
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "webhooks/callbacks.vm",
+                    layout,
+                    WebhooksPage.of(view, caller, sends, kinds(form.data()))))
+        .controls(ADDRESS, KINDS);
+  }
+
+  private WebhooksView open() {
+    return webhooks.view(user()).orElseThrow(NotFoundException::new);
   }
 }

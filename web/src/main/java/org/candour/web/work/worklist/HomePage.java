@@ -22,8 +22,6 @@ import org.candour.web.common.Urls;
  * @param base the URL of the partnership
  * @param attention approvals, requests and failures that need the user's attention
  * @param firstSteps advice for someone who has just joined; otherwise empty
- * @param allTasks the link to the full task list
- * @param laterMeetings a member's meetings after the next one
  */
 public record HomePage(
     PrimaryRole role,
@@ -33,12 +31,10 @@ public record HomePage(
     List<Link> attention,
     List<FirstStep> firstSteps,
     ReviewTable reviews,
-    List<TaskLine> tasks,
-    Link allTasks,
+    Tasks tasks,
     MonthCalendar calendar,
     OverdueActions overdueActions,
-    List<MeetingCard> nextMeeting,
-    List<LaterMeeting> laterMeetings,
+    Meetings meetings,
     List<Timeliness> timeliness,
     List<ContactCard> contact,
     List<Link> more) {
@@ -47,6 +43,12 @@ public record HomePage(
 
   /** A piece of advice: a link, and the rest of the sentence. */
   public record FirstStep(String text, String href, String rest) {}
+
+  /** The user's first tasks, and the link to the full list. */
+  public record Tasks(List<TaskLine> lines, Link all) {}
+
+  /** The user's next meeting, if there is one, and those after it. */
+  public record Meetings(List<MeetingCard> next, List<LaterMeeting> later) {}
 
   /** A meeting in a list. */
   public record LaterMeeting(String body, String href, String when) {}
@@ -68,14 +70,6 @@ public record HomePage(
     Caller caller = view.caller();
     String base = Urls.of("p", caller.user().partnership().value());
     LocalDate today = LondonTime.dayOf(view.now());
-    List<TaskLine> tasks =
-        Stream.concat(
-                view.tasks().dated().stream().map(row -> TaskLine.of(row, caller, view.now())),
-                view.tasks().undated().stream().map(task -> TaskLine.of(task, caller, view.now())))
-            .toList();
-    // The headline also counts the items needing attention, which the full list leaves out.
-    boolean more =
-        view.tasks().total() > tasks.size() && !view.tasks().more() && attention.isEmpty();
     return new HomePage(
         caller.role(),
         base,
@@ -86,13 +80,32 @@ public record HomePage(
         attention,
         view.newcomer() ? firstSteps(caller, base) : List.of(),
         ReviewTable.of(view),
-        tasks,
-        Link.to(
-            more ? "All " + Counts.of(view.tasks().total(), "task") : "All tasks",
-            base + "/work" + WorkPage.query(true, ListRows.WorkFilter.Due.ALL)),
+        tasks(view, attention, base),
         MonthCalendar.of(view),
         overdueActions(view.overdueActions(), base),
-        view.nextMeeting().map(next -> MeetingCard.of(next, view)).stream().toList(),
+        meetings(view),
+        view.timeliness().map(HomePage::timeliness).stream().toList(),
+        ContactCard.of(view.contact()),
+        PartnershipLinks.outsideMenu(caller));
+  }
+
+  private static Tasks tasks(HomeView view, List<Link> attention, String base) {
+    Caller caller = view.caller();
+    List<TaskLine> tasks =
+        Stream.concat(
+                view.tasks().dated().stream().map(row -> TaskLine.of(row, caller, view.now())),
+                view.tasks().undated().stream().map(task -> TaskLine.of(task, caller, view.now())))
+            .toList();
+    // The headline also counts the items needing attention, which the full list leaves out.
+    boolean more =
+        view.tasks().total() > tasks.size() && !view.tasks().more() && attention.isEmpty();
+    String text = more ? "All " + Counts.of(view.tasks().total(), "task") : "All tasks";
+    return new Tasks(
+        tasks, Link.to(text, base + "/work" + WorkPage.query(true, ListRows.WorkFilter.Due.ALL)));
+  }
+
+  private static Meetings meetings(HomeView view) {
+    List<LaterMeeting> later =
         view.meetings().stream()
             .skip(1)
             .limit(MAX_LATER_MEETINGS)
@@ -100,12 +113,11 @@ public record HomePage(
                 meeting ->
                     new LaterMeeting(
                         meeting.bodyName(),
-                        MeetingCard.url(meeting, caller),
+                        MeetingCard.url(meeting, view.caller()),
                         MeetingCard.when(meeting, view.now())))
-            .toList(),
-        view.timeliness().map(HomePage::timeliness).stream().toList(),
-        ContactCard.of(view.contact()),
-        PartnershipLinks.outsideMenu(caller));
+            .toList();
+    return new Meetings(
+        view.nextMeeting().map(next -> MeetingCard.of(next, view)).stream().toList(), later);
   }
 
   String template() {

@@ -34,19 +34,20 @@ public record HomeSummary(String headline, String detail) {
           : "No review reaches its time limit in the month ahead.";
     }
     LiveReviews.TimeLimit next = reviews.limits().get(0);
-    LocalDate today = LondonTime.dayOf(view.now());
-    String when =
-        next.day().equals(today)
-            ? "today"
-            : next.day().equals(today.plusDays(1))
-                ? "tomorrow"
-                : "on " + CaseDates.full(next.day(), today);
+    String when = relativeDay(next.day(), LondonTime.dayOf(view.now()));
     return MonthCalendar.name(next.subject(), next.reference(), view)
         + ": "
         + Sentence.uncapitalise(next.caption())
         + " "
         + when
         + ".";
+  }
+
+  private static String relativeDay(LocalDate day, LocalDate today) {
+    if (day.equals(today)) {
+      return "today";
+    }
+    return day.equals(today.plusDays(1)) ? "tomorrow" : "on " + CaseDates.full(day, today);
   }
 
   private static String lateness(LiveReviews reviews) {
@@ -82,7 +83,9 @@ public record HomeSummary(String headline, String detail) {
         "You have "
             + (view.tasks().more() ? "at least " : "")
             + Counts.of(tasks, "task")
-            + (!overdue ? "." : tasks == 1 ? ", which is overdue." : ", including overdue work."),
+            + (overdue
+                ? Plural.choose(tasks, ", which is overdue.", ", including overdue work.")
+                : "."),
         meeting);
   }
 }

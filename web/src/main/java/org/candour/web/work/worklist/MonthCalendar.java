@@ -44,9 +44,11 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
   public record Event(LocalDate day, String title, String about, String href, boolean limit) {
     /** Returns the title, with the day if that is not the day it is listed under. */
     public String heading() {
-      return isWeekend(day)
-          ? (day.getDayOfWeek() == DayOfWeek.SATURDAY ? "Saturday: " : "Sunday: ") + title
-          : title;
+      return switch (day.getDayOfWeek()) {
+        case SATURDAY -> "Saturday: " + title;
+        case SUNDAY -> "Sunday: " + title;
+        default -> title;
+      };
     }
   }
 
@@ -172,6 +174,6 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
   }
 
   static String name(String subject, String reference, HomeView view) {
-    return view.caller().inBusinessUnit() && !subject.isEmpty() ? subject : reference;
+    return view.caller().canSeeNamesInLists() && !subject.isEmpty() ? subject : reference;
   }
 }

@@ -101,10 +101,8 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
             .distinct()
             .toList();
     boolean named = phase == Phase.INITIAL && types.size() == 1;
-    String name =
-        named
-            ? types.get(0)
-            : phase == Phase.INITIAL ? "From referral to decision" : "After the decision";
+    String phaseName = phase == Phase.INITIAL ? "From referral to decision" : "After the decision";
+    String name = named ? types.get(0) : phaseName;
     return new Group(
         name + (limits.size() == 1 && !limits.get(0).isEmpty() ? ": " + limits.get(0) : ""),
         reviews.stream().map(review -> row(review, !named, view)).toList());
@@ -118,7 +116,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   private static Row row(LiveReviews.Review review, boolean withType, HomeView view) {
     ReviewProgressRow progress = review.progress();
     String href = CaseHeader.url(view.caller(), review.reference());
-    boolean named = view.caller().inBusinessUnit() && !review.subject().isEmpty();
+    boolean named = view.caller().canSeeNamesInLists() && !review.subject().isEmpty();
     return new Row(
         named ? review.subject() : TaskLine.about(review.subject(), review.reference()),
         href,
@@ -139,28 +137,23 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
             .nextTask()
             .map(next -> nextTask(next, review.reference(), view))
             .orElse(Link.to("No open tasks", "")),
-        review
-            .nextTask()
-            .filter(next -> !taskName(next, view).equals(PREPARE))
-            .flatMap(
-                next ->
-                    next.task()
-                        .dueAt()
-                        .map(
-                            due ->
-                                DueLabel.of(due, next.task().target(), next.lateBy(), view.now())))
-            .orElse(new DueLabel("", "")));
+        review.nextTask().flatMap(next -> due(next, view)).orElse(new DueLabel("", "")));
+  }
+
+  private static Optional<DueLabel> due(LiveReviews.NextTask next, HomeView view) {
+    if (taskName(next, view).equals(PREPARE)) {
+      return Optional.empty();
+    }
+    OpenTaskRow task = next.task();
+    return task.dueAt().map(due -> DueLabel.of(due, task.target(), next.lateBy(), view.now()));
   }
 
   private static Clock clock(ClockSnapshot.Reading reading, Instant now) {
     ClockSnapshot clock = reading.clock();
-    String position =
-        (clock.unit() == StatutoryClock.Unit.MONTH ? "Month " : "Day ") + reading.position();
+
     DueLabel due = DueLabel.of(clock.dueBefore(), clock.target(), Optional.empty(), now);
     return new Clock(
-        reading.position() == 0
-            ? "Day 1 is " + CaseDates.brief(reading.firstDay(), LondonTime.dayOf(now))
-            : reading.position() > clock.length() ? position : position + " of " + clock.length(),
+        position(reading, now),
         reading.passed() ? new DueLabel(due.text(), "late") : due,
         clock.length(),
         String.format(Locale.ROOT, "%.2f", reading.elapsed() * clock.length()),
@@ -168,12 +161,22 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
         reading.passed() ? "late" : due.urgency());
   }
 
+  private static String position(ClockSnapshot.Reading reading, Instant now) {
+    if (reading.position() == 0) {
+      return "Day 1 is " + CaseDates.brief(reading.firstDay(), LondonTime.dayOf(now));
+    }
+    ClockSnapshot clock = reading.clock();
+    String position =
+        (clock.unit() == StatutoryClock.Unit.MONTH ? "Month " : "Day ") + reading.position();
+    return reading.position() > clock.length() ? position : position + " of " + clock.length();
+  }
+
   private static Link meeting(LiveReviews.Review review, String caseUrl, HomeView view) {
     if (review.meeting().isEmpty()) {
       if (!review.needsMeeting()) {
         return Link.to("None", "");
       }
-      return view.caller().inBusinessUnit() && !view.caller().closed()
+      return view.caller().canBookMeetings()
           ? Link.to("Book a meeting", caseUrl + "/meetings")
           : Link.to("Not booked", "");
     }
@@ -187,27 +190,29 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   }
 
   private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
-    boolean runs = view.caller().inBusinessUnit();
+    boolean canManage = view.caller().canManageCases();
     if (next.reportTask().isPresent()) {
       String caseUrl = CaseHeader.url(view.caller(), reference);
       return Link.to(
-          next.reportTask().get(), runs ? ReportSummary.url(caseUrl, next.task().review()) : "");
+          next.reportTask().get(),
+          canManage ? ReportSummary.url(caseUrl, next.task().review()) : "");
     }
     if (next.agencies().isEmpty()) {
       return Link.to(
-          taskName(next, view), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");
+          taskName(next, view),
+          canManage ? TaskLine.href(view.caller(), reference, next.task()) : "");
     }
-    String who =
+    String agencies =
         next.agencies().size() == 1 ? next.agencies().get(0) : next.agencies().size() + " agencies";
-    return runs && next.task().isOverdue(view.now())
-        ? Link.to("Chase " + who, CaseHeader.url(view.caller(), reference))
-        : Link.to("Waiting for " + who, "");
+    return canManage && next.task().isOverdue(view.now())
+        ? Link.to("Chase " + agencies, CaseHeader.url(view.caller(), reference))
+        : Link.to("Waiting for " + agencies, "");
   }
 
   /** Until its meeting starts, a decision is named as the case overview names it. */
   private static String taskName(LiveReviews.NextTask next, HomeView view) {
     OpenTaskRow task = next.task();
-    if (task.kind() != OpenTaskRow.Kind.MEETING || !view.caller().inBusinessUnit()) {
+    if (task.kind() != OpenTaskRow.Kind.MEETING || !view.caller().canManageMeetings()) {
       return task.name();
     }
     return next.meeting()

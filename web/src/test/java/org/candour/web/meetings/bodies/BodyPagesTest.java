@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,6 +15,7 @@ import java.util.Set;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
@@ -31,7 +31,6 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
-import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -42,9 +41,8 @@ import org.candour.engine.meetings.DutyHistory;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -161,7 +159,12 @@ class BodyPagesTest {
     return TestPageRenderer.page(
         "meetings/bodies/body.vm",
         BodyPage.layout(caller(by), "Board"),
-        BodyPage.of(view(by), caller(by), NOW));
+        BodyPage.of(
+            view(by),
+            new UpcomingBusiness(caller(by), framework.bodies().get("board"), List.of(), false),
+            List.of(),
+            true,
+            NOW));
   }
 
   @Test
@@ -226,22 +229,16 @@ class BodyPagesTest {
   @Test
   void ask_what_came_of_it_and_keep_what_was_typed_when_it_is_refused() {
     submit(SCRUTINEER, done());
-    RecurringDuty duty = framework.duties().values().iterator().next();
-    MultivaluedHashMap<String, String> typed = new MultivaluedHashMap<>();
-    typed.putSingle("note", "Twelve & more.");
-    DutyForm form =
-        new DutyForm(duty, "Board", "/p/southshire/duties/audit", "/back", new FormData(typed));
+    FormData typed = TestPageRenderer.formData("note", "Twelve & more.");
+    FormFlow flow =
+        StandingDutyController.completionFlow(caller(SCRUTINEER), view(SCRUTINEER), "audit");
     List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, done())).reasons();
-    List<FieldError> errors = reasons.stream().map(form::toFieldError).toList();
-    String html =
-        TestPageRenderer.page(
-            "meetings/bodies/done.vm",
-            BodyPage.layout(caller(SCRUTINEER), "Record"),
-            form.page(errors));
+    String html = TestPageRenderer.refused(flow, typed, reasons.toArray(Reason[]::new));
 
     assertTrue(html.contains("has already been recorded for 14 April 2026"), html);
     assertTrue(html.contains("Twelve &amp; more."), html);
-    assertEquals(Optional.of("Twelve & more."), form.command().note());
+    assertEquals(
+        Optional.of("Twelve & more."), StandingDutyController.command("audit", typed).note());
   }
 
   @Test
@@ -257,14 +254,8 @@ class BodyPagesTest {
         TestPageRenderer.page(
             "meetings/bodies/back.vm",
             BodyPage.layout(caller(SCRUTINEER), "Take an entry back"),
-            new DutyWithdrawalPage(
-                "Board",
-                panel.name(),
-                panel.done().get(0),
-                "/action",
-                "/back",
-                "key",
-                ErrorSummary.of(List.of())));
+            new StandingDutyController.Withdrawal(
+                "Board", panel.name(), panel.done().get(0), "/back"));
 
     assertTrue(html.contains("Withdraw this entry?"), html);
     assertTrue(html.contains("14 April 2026 at 11am"), html);

@@ -29,16 +29,13 @@ class ItemPagesTest {
     for (String body : scenes.framework.bodies().keySet()) {
       BusinessView view = scenes.business(body);
       BusinessView.Item item = view.item("i1").orElseThrow();
-      Page layout = AbstractBusinessController.layout(view, "Agenda item");
-      MotionForm form = new MotionForm(view, item, FormData.empty());
+      Page layout = BusinessPages.layout(view, "Agenda item");
+      MotionForm form = new MotionForm(view, item);
 
       String page =
           TestPageRenderer.page(
-              "meetings/business/item.vm",
-              layout,
-              ItemPage.of(view, item, List.of(), List.of(), FormData.empty(), List.of()));
-      String motion =
-          TestPageRenderer.page("meetings/business/motion.vm", layout, form.page(form.validate()));
+              "meetings/business/item.vm", layout, ItemPage.of(view, item, List.of(), List.of()));
+      String motion = TestPageRenderer.submitted(form.flow(), FormData.empty());
 
       assertThat(page).as(body).contains("Budget &lt;2027&gt;", "Deferred to the next meeting");
       assertThat(page.contains("Exempt: Tenders.")).as(body).isEqualTo(view.meetsInPublic());

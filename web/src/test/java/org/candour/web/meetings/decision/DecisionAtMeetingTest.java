@@ -31,7 +31,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.meetings.MeetingPage;
+import org.candour.web.common.form.FormView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,22 +45,24 @@ class DecisionAtMeetingTest {
       new MultivaluedHashMap<>(Map.of("option", "lcspr"));
 
   private DecisionForm form() {
-    return DecisionForm.of(
-            meeting,
-            meeting.status().items().get(0),
-            kent.view(),
-            kent.caller(),
-            new FormData(fields))
-        .orElseThrow();
+    return DecisionForm.of(meeting, meeting.status().items().get(0), kent.view()).orElseThrow();
+  }
+
+  private FormData data() {
+    return new FormData(fields);
+  }
+
+  private DecisionPage page() {
+    return form().model(new FormView(data(), List.of(), ""));
   }
 
   private String votesError() {
-    return FieldError.messageFor("votes", form().errors());
+    return FieldError.messageFor("votes", form().checkSitting(data()));
   }
 
   @Test
   void names_the_people_whose_votes_stop_the_decision() {
-    List<DecisionPage.Ballot> ballots = form().page(List.of()).ballots();
+    List<DecisionPage.Ballot> ballots = page().votes().ballots();
     assertThat(votesError()).startsWith("Select how").contains(ballots.get(0).label());
 
     ballots.forEach(ballot -> fields.putSingle(ballot.name(), "AYE"));
@@ -99,15 +101,14 @@ class DecisionAtMeetingTest {
             Optional.of("nothing-held"),
             Map.of()));
 
-    FormData filled = form().prefilled().formData();
+    FormData filled = form().prefill(data());
 
     assertThat(filled.text("answer-agencies-involved"))
         .contains("Made the referral", "Attended the meeting");
     assertThat(filled.text("answer-agencies-involved") + filled.text("answer-agencies-missing"))
         .contains("Nil return", "No return received")
         .doesNotContain("Sent a return");
-    assertThat(filled.text("answer-who-decided"))
-        .contains(form().page(List.of()).ballots().get(0).label());
+    assertThat(filled.text("answer-who-decided")).contains(page().votes().ballots().get(0).label());
     assertThat(filled.text("answer-reasons")).isEmpty();
   }
 
@@ -140,26 +141,18 @@ class DecisionAtMeetingTest {
             false,
             Map.of());
     DecisionForm form =
-        DecisionForm.of(
-                undeclared,
-                meeting.status().items().get(0),
-                kent.view(),
-                kent.caller(),
-                new FormData(fields))
-            .orElseThrow();
-    assertThat(FieldError.messageFor("votes", form.errors()))
+        DecisionForm.of(undeclared, meeting.status().items().get(0), kent.view()).orElseThrow();
+    assertThat(FieldError.messageFor("votes", form.checkSitting(data())))
         .startsWith("Amara Cole must declare any interests");
   }
 
   @Test
   void needs_a_chair_where_the_policy_names_one() {
-    assertThat(FieldError.messageFor("", form().errors())).startsWith("Record who is chairing");
-    assertThat(form().page(List.of()).outstanding())
-        .singleElement()
-        .asString()
-        .contains("chairing");
+    assertThat(FieldError.messageFor("", form().checkSitting(data())))
+        .startsWith("Record who is chairing");
+    assertThat(page().readiness().outstanding()).singleElement().asString().contains("chairing");
     fields.putSingle("basis", "report");
-    assertThat(FieldError.messageFor("", form().errors())).isEmpty();
+    assertThat(FieldError.messageFor("", form().checkSitting(data()))).isEmpty();
   }
 
   @Test
@@ -185,24 +178,14 @@ class DecisionAtMeetingTest {
             first.terms()));
     present.forEach(a -> fields.putSingle("vote-" + a.person().value(), "AYE"));
     DecisionForm form =
-        DecisionForm.of(
-                meeting,
-                attendedBy(item, present),
-                kent.view(),
-                kent.caller(),
-                new FormData(fields))
-            .orElseThrow();
+        DecisionForm.of(meeting, attendedBy(item, present), kent.view()).orElseThrow();
 
-    assertThat(((AgendaCommand.DecideItem) form.command()).votes())
+    assertThat(((AgendaCommand.DecideItem) form.command(data())).votes())
         .extracting(vote -> vote.person().value())
         .contains(first.person().value())
         .doesNotContain("second");
-    assertThat(FieldError.messageFor("votes", form.errors())).isEmpty();
-    assertThat(
-            TestPageRenderer.page(
-                "meetings/decision/answer.vm",
-                MeetingPage.subpage(kent.caller(), meeting, "Decide"),
-                form.page(List.of())))
+    assertThat(FieldError.messageFor("votes", form.checkSitting(data()))).isEmpty();
+    assertThat(TestPageRenderer.html(form.decisionFlow().show(data())))
         .contains("Sam Second is attending for a place that is already filled.")
         .doesNotContain("name=\"vote-second\" type=\"radio\"");
   }

@@ -11,7 +11,7 @@ import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.pathway.Step;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.meetings.MeetingPage;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class SendPackPageTest {
     return TestPageRenderer.page(
         "packs/send.vm",
         MeetingPage.subpage(dudley.caller(), meeting, "Send the pack"),
-        SendPackPage.of(dispatch, false, FormData.empty(), List.of()));
+        SendPackPage.of(dispatch, false, FormView.empty()));
   }
 
   @Test

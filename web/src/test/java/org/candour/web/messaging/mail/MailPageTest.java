@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.MailCommand;
@@ -44,7 +43,7 @@ class MailPageTest {
     return TestPageRenderer.page(
         "mail/mail.vm",
         Page.of(SCENES.caller(), MenuSection.WORK, "Mail"),
-        MailPage.of(view, SCENES.caller(), sends ? "candour@example.org" : "", List.of()));
+        MailPage.of(view, SCENES.caller(), sends ? "candour@example.org" : ""));
   }
 
   @Test
@@ -76,9 +75,10 @@ class MailPageTest {
   }
 
   private static Optional<MailCommand> sent(String name, String value) {
-    MultivaluedHashMap<String, String> fields = new MultivaluedHashMap<>();
-    fields.add(name, value);
-    return MailPage.command(new FormData(fields));
+    FormData data = TestPageRenderer.formData(name, value);
+    return MailController.DAILY.error(data).isPresent()
+        ? Optional.empty()
+        : Optional.of(MailController.command(data));
   }
 
   @Test

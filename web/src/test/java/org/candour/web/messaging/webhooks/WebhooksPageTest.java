@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +21,8 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -42,10 +43,12 @@ class WebhooksPageTest {
   }
 
   private static String html(WebhooksView view, boolean sends, List<FieldError> errors) {
-    return TestPageRenderer.page(
-        "webhooks/callbacks.vm",
-        Page.of(SCENES.caller(), MenuSection.WORK, "Integrations"),
-        WebhooksPage.of(view, SCENES.caller(), sends, FormData.empty(), errors));
+    FormPage page =
+        new FormPage(
+            "webhooks/callbacks.vm",
+            Page.of(SCENES.caller(), MenuSection.WORK, "Integrations"),
+            WebhooksPage.of(view, SCENES.caller(), sends, List.of()));
+    return TestPageRenderer.html(FormFlow.of(form -> page).reject(FormData.empty(), errors));
   }
 
   @Test
@@ -86,9 +89,7 @@ class WebhooksPageTest {
   }
 
   private static WebhookCommand sent(String name, String value) {
-    MultivaluedHashMap<String, String> fields = new MultivaluedHashMap<>();
-    fields.add(name, value);
-    return WebhooksPage.command(new FormData(fields));
+    return WebhooksController.command(TestPageRenderer.formData(name, value));
   }
 
   @Test
