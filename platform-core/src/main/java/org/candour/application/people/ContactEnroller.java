@@ -16,7 +16,6 @@ import org.candour.application.common.request.FieldPrefix;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -74,7 +73,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
 
   private EnrolledContact invited(Roster roster, String agency) {
     InvitedPerson invitee = PeopleService.latestInvitee(roster);
-    String name = name(roster, invitee.person());
+    String name = PartnershipJournal.nameOf(roster, invitee.person());
     return new EnrolledContact(
         agency,
         invitee.person(),
@@ -105,7 +104,8 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
             .isPresent();
     return linkExpired
         ? inviteAgain(agency, person)
-        : new EnrolledContact(agency, person, name(roster, person), false, Optional.empty());
+        : new EnrolledContact(
+            agency, person, PartnershipJournal.nameOf(roster, person), false, Optional.empty());
   }
 
   /** Leavers are left out, so that typing an old address never restores an account's access. */
@@ -124,7 +124,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
   private Optional<PersonId> withoutAddress(Roster roster, String agency, String name) {
     return roster.people().stream()
         .filter(person -> roster.address(person).isEmpty())
-        .filter(person -> name(roster, person).equalsIgnoreCase(name.strip()))
+        .filter(person -> PartnershipJournal.nameOf(roster, person).equalsIgnoreCase(name.strip()))
         .filter(
             person ->
                 current(roster, person)
@@ -140,10 +140,6 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
         .filter(
             appointment ->
                 appointment.person().equals(person) && appointment.isActiveAt(context.now()));
-  }
-
-  private static String name(Roster roster, PersonId person) {
-    return PartnershipJournal.displayName(roster.names().getOrDefault(person, new Value.Erased()));
   }
 
   private Roster append(PeopleCommand command) {

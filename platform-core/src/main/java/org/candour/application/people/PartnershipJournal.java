@@ -214,7 +214,7 @@ public record PartnershipJournal(
   private List<JournalEvent> accountChange(InvitationCommand.ChangeAccount change) {
     Roster roster = roster();
     PersonId invited = InvitedPerson.provisionalId(Ids.next(now));
-    String name = displayName(roster.names().getOrDefault(change.person(), new Value.Erased()));
+    String name = nameOf(roster, change.person());
     List<JournalEvent> all = new ArrayList<>();
     roster
         .accountChange(change.person())
@@ -338,5 +338,10 @@ public record PartnershipJournal(
         appoint.from(),
         appoint.until(),
         appoint.answers());
+  }
+
+  /** Returns a name from the journal, which also has those of invitees. */
+  static String nameOf(Roster roster, PersonId person) {
+    return displayName(roster.names().getOrDefault(person, new Value.Erased()));
   }
 }

@@ -55,7 +55,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
 
   /** The same, within a request. */
   public static int accountsToConfirm(RequestContext request) {
-    return request.caller().inBusinessUnit() && request.data().hasAccountRequests()
+    return request.caller().canManageAccounts() && request.data().hasAccountRequests()
         ? PartnershipJournal.of(request).roster().pendingAccounts().size()
         : 0;
   }
@@ -63,7 +63,14 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   /** Executes a command on the partnership's people. */
   public Outcome<PeopleView> execute(
       TenantUser user, PeopleCommand command, CommandOptions options) {
-    Outcome<PeopleView> outcome = write(user, command, options);
+    Outcome<PeopleView> outcome =
+        runner.onPartnership(
+            user,
+            "people",
+            command,
+            options,
+            context -> write(context, command),
+            () -> view(user, Optional.empty()));
     if (outcome instanceof Outcome.Done && mayAffectMeetingInvitations(command)) {
       new MailService(runner, queries).updateInvitations(user.partnership());
     }
@@ -84,35 +91,24 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     return !(command instanceof PersonCommand.SayHowToReach);
   }
 
-  private Outcome<PeopleView> write(
-      TenantUser user, PeopleCommand command, CommandOptions options) {
-    return runner.write(
-        user,
-        command,
-        options,
-        Optional.empty(),
-        context -> {
-          PartnershipJournal partnershipJournal = PartnershipJournal.of(context.request());
-          PeopleViewBuilder views = new PeopleViewBuilder(context.request());
-          PartnershipData.StoredJournal journal = partnershipJournal.journal();
-          LocalDate today = LondonTime.dayOf(context.now());
-          if (context.isStale(command, journal.head())) {
-            throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
-          }
-          PartnershipData.StoredJournal after =
-              apply(partnershipJournal, context, journal, command);
-          context.data().invalidateNames();
-          PeopleView view = views.of(after, today);
-          if (command instanceof InvitationCommand.ConfirmAccount confirm) {
-            notifyConfirmed(context, view.roster(), confirm.request());
-          }
-          if (command instanceof InvitationCommand.ChangeAccount change) {
-            notifyChangeStarted(context, view.roster(), change.person());
-          }
-          return new CommandRunner.Written<>(
-              deliverInvitation(context, view, command).map(view::withLink).orElse(view), "people");
-        },
-        where -> view(user, Optional.empty()));
+  private static PeopleView write(CommandContext context, PeopleCommand command) {
+    PartnershipJournal partnershipJournal = PartnershipJournal.of(context.request());
+    PeopleViewBuilder views = new PeopleViewBuilder(context.request());
+    PartnershipData.StoredJournal journal = partnershipJournal.journal();
+    LocalDate today = LondonTime.dayOf(context.now());
+    if (context.isStale(command, journal.head())) {
+      throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
+    }
+    PartnershipData.StoredJournal after = apply(partnershipJournal, context, journal, command);
+    context.data().invalidateNames();
+    PeopleView view = views.of(after, today);
+    if (command instanceof InvitationCommand.ConfirmAccount confirm) {
+      notifyConfirmed(context, view.roster(), confirm.request());
+    }
+    if (command instanceof InvitationCommand.ChangeAccount change) {
+      notifyChangeStarted(context, view.roster(), change.person());
+    }
+    return deliverInvitation(context, view, command).map(view::withLink).orElse(view);
   }
 
   private static PartnershipData.StoredJournal apply(

@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.Vacancy;
 import org.candour.engine.people.VacantAgencyPost;
@@ -63,5 +66,20 @@ public record PeopleView(
         Optional.of(issued),
         tag,
         scheduled);
+  }
+
+  /** Whether the viewer may see and change a person's telephone number and cover. */
+  public boolean canEditContactDetails(Caller viewer, PersonId person) {
+    return manages || person.equals(viewer.user().person());
+  }
+
+  /**
+   * Whether the viewer may move a person to a new account. An invitee or a fictional person has
+   * none.
+   */
+  public boolean canChangeAccount(Caller viewer, PersonId person) {
+    return viewer.canManageAccounts()
+        && !InvitedPerson.isProvisional(person)
+        && !SandboxId.isSandbox(viewer.user().partnership());
   }
 }

@@ -21,7 +21,6 @@ import org.candour.application.messaging.mail.AccountRequestNotifier;
 import org.candour.application.messaging.mail.InvitationLinkIssuer;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -78,7 +77,7 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
     PersonId person = roster.movedBy(request.invited()).orElse(request.invited());
     return new Waiting(
         request,
-        PartnershipJournal.displayName(roster.names().getOrDefault(person, new Value.Erased())),
+        PartnershipJournal.nameOf(roster, person),
         roster.address(request.invited()).orElse("no address"));
   }
 

@@ -16,7 +16,6 @@ import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsReviewRole;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -116,11 +115,7 @@ public record ReviewerEnroller(CommandContext context) {
     List<PersonId> matches =
         roster.people().stream()
             .filter(person -> heldBy(roster, person).anyMatch(this::isPerReview))
-            .filter(
-                person ->
-                    PartnershipJournal.displayName(
-                            roster.names().getOrDefault(person, new Value.Erased()))
-                        .equalsIgnoreCase(name))
+            .filter(person -> PartnershipJournal.nameOf(roster, person).equalsIgnoreCase(name))
             .toList();
     return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
   }

@@ -45,4 +45,8 @@ public record AuditFormView(
   public AuditAnswer to(AuditQuestion question) {
     return answers.getOrDefault(question.id(), AuditAnswer.BLANK);
   }
+
+  public AuditAnswer moderatedAnswer(AuditQuestion question) {
+    return moderation().map(moderation -> moderation.to(question)).orElse(AuditAnswer.BLANK);
+  }
 }

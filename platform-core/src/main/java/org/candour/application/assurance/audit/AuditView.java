@@ -15,6 +15,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditAnswer;
 import org.candour.engine.audit.AuditSubject;
+import org.candour.engine.audit.UrgentConcern;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
@@ -157,5 +158,45 @@ public record AuditView(
                         .filter(reply -> reply.moderated().answer().equals(grade))
                         .count()))
         .toList();
+  }
+
+  /** Whether the reader can change the questions and subjects, and follow up concerns. */
+  public boolean canEdit() {
+    return lead && isWritable();
+  }
+
+  /** Whether the reader can ask agencies for their forms. */
+  public boolean canRequest() {
+    return caseView.caller().canChangeCases();
+  }
+
+  /** Whether the reader can save a moderation of an organisation's self-assessment. */
+  public boolean canModerate(Party agency) {
+    return moderates(agency) && isWritable();
+  }
+
+  public boolean canRaiseConcern(Party agency) {
+    return answersFor(agency) && isWritable();
+  }
+
+  /** Whether the reader can still say who a concern was shared with. */
+  public boolean canRecordSharing(UrgentConcern concern) {
+    return isWritable()
+        && concern.sharedWith().isEmpty()
+        && (lead || agency(concern.agency()).filter(Party::own).isPresent());
+  }
+
+  public boolean canFollowUp(UrgentConcern concern) {
+    return canEdit() && concern.isOpen();
+  }
+
+  /** Whether the reader has concerns to read, or could have one to raise. */
+  public boolean offersConcerns() {
+    return audit.isSent()
+        && (lead || !audit.concerns().isEmpty() || agencies.stream().anyMatch(Party::own));
+  }
+
+  private boolean isWritable() {
+    return !caseView.caller().closed();
   }
 }

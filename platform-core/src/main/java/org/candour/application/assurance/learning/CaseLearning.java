@@ -143,4 +143,17 @@ public record CaseLearning(
             .map(step -> SurveyResults.of(request, view.id(), course, step))
             .toList());
   }
+
+  /** Whether the reader decides if a finding is shared with the whole partnership. */
+  public boolean canShareFindings() {
+    return caseView.caller().canManageCases();
+  }
+
+  public boolean canRemoveComments() {
+    return canRemoveComments(caseView.caller());
+  }
+
+  static boolean canRemoveComments(Caller caller) {
+    return caller.canManageCases();
+  }
 }

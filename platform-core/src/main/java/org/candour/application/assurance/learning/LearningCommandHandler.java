@@ -318,7 +318,7 @@ record LearningCommandHandler(
   }
 
   private void removeComment(LearningCommand.RemoveSurveyComment command, ReviewStatus review) {
-    if (!context.caller().inBusinessUnit()) {
+    if (!CaseLearning.canRemoveComments(context.caller())) {
       throw refusal(Reason.authority("Only the business unit can remove a comment."));
     }
     if (RetentionStatus.hold(opened.journal().entries()).isPresent()) {

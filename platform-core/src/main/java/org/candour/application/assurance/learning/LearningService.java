@@ -9,7 +9,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.messaging.mail.SurveyLinkIssuer;
 import org.candour.domain.tenancy.PartnershipId;
@@ -72,19 +71,17 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
 
   public Outcome<CaseLearning> execute(
       TenantUser user, String reference, LearningCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          RequestContext.OpenedCase opened = context.openCase(reference);
+        (context, opened) -> {
           List<SurveyLinkIssuer.Issued> links =
               new LearningCommandHandler(context, opened, followUp).handle(command);
-          return new CommandRunner.Written<>(
-              CaseLearning.of(context.request(), context.openCase(reference), links).orElseThrow(),
-              opened.row().reference());
+          return CaseLearning.of(context.request(), context.openCase(reference), links)
+              .orElseThrow();
         },
-        where -> view(user, where));
+        () -> view(user, reference));
   }
 }

@@ -70,4 +70,19 @@ public record SharedLearning(
         && !caller.closed()
         && (caller.inBusinessUnit() || !caller.scrutineer());
   }
+
+  /** Whether the reader may send reminders, and an agency would get one. */
+  public boolean canRemind() {
+    return canManage()
+        && agencies.stream().anyMatch(agency -> agency.awaited() && agency.reachable());
+  }
+
+  public boolean canRecordAttendance() {
+    return canManage() && event.isPresent() && !isAt(Stage.CANCELLED);
+  }
+
+  /** Whether the reader may change or cancel it. */
+  public boolean canChangeEvent() {
+    return canManage() && isAt(Stage.PLANNED);
+  }
 }

@@ -99,10 +99,6 @@ final class SharedLearningReader {
   }
 
   private SharedLearning of(CaseRow row, LearningMeeting meeting, boolean reads) {
-    SharedLearning.Stage stage =
-        meeting.cancelled()
-            ? SharedLearning.Stage.CANCELLED
-            : meeting.isPlanned() ? SharedLearning.Stage.PLANNED : SharedLearning.Stage.HELD;
     return new SharedLearning(
         request.caller(),
         themes(),
@@ -115,7 +111,7 @@ final class SharedLearningReader {
                 meeting.title().isEmpty() ? "Learning event" : meeting.title(),
                 meeting.details().text(LearningEvent.VENUE),
                 meeting.details().startsAt(),
-                stage)),
+                stage(meeting))),
         meeting.agencies().stream()
             .filter(agency -> reads || isOwn(agency))
             .map(
@@ -162,5 +158,12 @@ final class SharedLearningReader {
   private boolean isReachable(String agency) {
     return reachable.computeIfAbsent(
         agency, id -> !new LearningNotifier(MailEnqueuer.of(request)).contacts(id).isEmpty());
+  }
+
+  private static SharedLearning.Stage stage(LearningMeeting meeting) {
+    if (meeting.cancelled()) {
+      return SharedLearning.Stage.CANCELLED;
+    }
+    return meeting.isPlanned() ? SharedLearning.Stage.PLANNED : SharedLearning.Stage.HELD;
   }
 }

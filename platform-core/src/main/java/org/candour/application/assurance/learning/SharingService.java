@@ -104,17 +104,16 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
 
   public Outcome<SharedLearning> execute(
       TenantUser user, SharingCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onPartnership(
         user,
+        command.item(),
         command,
         options,
-        Optional.empty(),
         context -> write(context, command),
-        id -> view(user, id));
+        () -> view(user, command.item()));
   }
 
-  private static CommandRunner.Written<SharedLearning> write(
-      CommandContext context, SharingCommand command) {
+  private static SharedLearning write(CommandContext context, SharingCommand command) {
     RequestContext request = context.request();
     CaseRow row = caseOf(request, command.item()).orElseThrow(SharingService::notFound);
     SharedLearning item = find(request, row, command.item()).orElseThrow(SharingService::notFound);
@@ -162,8 +161,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
       throw LearningCommandHandler.refusal(
           Reason.authority("Only people who can read the whole review can send reminders."));
     }
-    return new CommandRunner.Written<>(
-        find(request, row, item.id()).orElseThrow(SharingService::notFound), item.id());
+    return find(request, row, item.id()).orElseThrow(SharingService::notFound);
   }
 
   /** The answer is the same for an agency that was not asked, so it does not reveal which were. */

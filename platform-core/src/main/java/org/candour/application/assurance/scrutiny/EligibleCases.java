@@ -1,6 +1,7 @@
 package org.candour.application.assurance.scrutiny;
 
 import java.util.Map;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.scrutiny.SamplingFrame;
 
 /**
@@ -28,13 +29,13 @@ public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) 
 
   /** Says so in a sentence or two. */
   public String displayText() {
-    return "You can sample from "
-        + frame.decided(count)
-        + "."
-        + (auditedBefore == 0
-            ? ""
-            : " You have audited "
-                + (count == 1 ? "it" : auditedBefore + " of them")
-                + " before. Such a case can be chosen again, but is not audited blind.");
+    String eligible = "You can sample from " + frame.decided(count) + ".";
+    if (auditedBefore == 0) {
+      return eligible;
+    }
+    return eligible
+        + " You have audited "
+        + Plural.choose(count, "it", auditedBefore + " of them")
+        + " before. Such a case can be chosen again, but is not audited blind.";
   }
 }

@@ -32,25 +32,25 @@ record SampledCase(
   /** Returns empty if the case has to be left out. */
   static Optional<SampledCase> load(
       RequestContext request, String audit, String reference, String review) {
-    return request
-        .data()
-        .caseOf(reference)
-        .flatMap(
-            row -> {
-              LoadedCase loaded = request.data().cases().load(row, request.now());
-              return loaded
-                  .assessment()
-                  .review(review)
-                  .filter(
-                      found ->
-                          AuditedDecision.isReadable(
-                              AuditedDecision.withoutBlindAudits(loaded.caseFile()),
-                              loaded.assessment(),
-                              review,
-                              request.person()))
-                  .flatMap(AuditedDecision::of)
-                  .map(decision -> new SampledCase(request, audit, row, loaded, decision));
-            });
+    Optional<CaseRow> row = request.data().caseOf(reference);
+    if (row.isEmpty()) {
+      return Optional.empty();
+    }
+    LoadedCase loaded = request.data().cases().load(row.get(), request.now());
+    return loaded
+        .assessment()
+        .review(review)
+        .filter(found -> isReadable(loaded, review, request))
+        .flatMap(AuditedDecision::of)
+        .map(decision -> new SampledCase(request, audit, row.get(), loaded, decision));
+  }
+
+  private static boolean isReadable(LoadedCase loaded, String review, RequestContext request) {
+    return AuditedDecision.isReadable(
+        AuditedDecision.withoutBlindAudits(loaded.caseFile()),
+        loaded.assessment(),
+        review,
+        request.person());
   }
 
   boolean isBlind() {

@@ -251,18 +251,22 @@ record ScrutinyAudit(
   }
 
   private String describe(ActionStatus action) {
-    String progress =
-        action.state().isOpen()
-            ? (action.by().isBefore(LondonTime.dayOf(request.now())) ? "overdue since " : "due ")
-                + LondonTime.format(action.by())
-            : action.state().waits()
-                ? "awaiting sign-off"
-                : action.state() == ActionStatus.State.GIVEN_UP ? "not completed" : "completed";
     return action.description().displayText()
         + " ("
         + FrameworkNames.agency(request.caller().framework(), action.agency())
         + ", "
-        + progress
+        + progress(action)
         + ")";
+  }
+
+  private String progress(ActionStatus action) {
+    if (action.state().isOpen()) {
+      boolean overdue = action.by().isBefore(LondonTime.dayOf(request.now()));
+      return (overdue ? "overdue since " : "due ") + LondonTime.format(action.by());
+    }
+    if (action.state().waits()) {
+      return "awaiting sign-off";
+    }
+    return action.state() == ActionStatus.State.GIVEN_UP ? "not completed" : "completed";
   }
 }

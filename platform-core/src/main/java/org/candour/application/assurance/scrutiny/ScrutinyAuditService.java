@@ -20,6 +20,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
@@ -31,6 +32,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.engine.validation.Authority;
 
 /** Commands and queries on a scrutineer's audits. */
 public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
@@ -44,38 +46,32 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.empty(),
         context -> {
-          ReviewType type =
-              context
-                  .caller()
-                  .framework()
-                  .pathway(command.type())
-                  .filter(
-                      found ->
-                          ScrutinyAudit.authority(context.request())
-                              .audits(context.person(), found))
-                  .orElseThrow(
-                      () ->
-                          ScrutinyAuditCommandHandler.refusal(
-                              Reason.authority(
-                                  "Your role does not carry out this type of audit.")));
-          return written(
-              context,
-              ScrutinyAudit.all(context.request()).stream()
-                  .filter(
-                      audit ->
-                          audit.review().type().id().equals(type.id())
-                              && audit.submission().isEmpty())
-                  .map(ScrutinyAudit::reference)
-                  .findFirst()
-                  .orElseGet(
-                      () ->
-                          open(
-                                  context,
-                                  type,
-                                  type.name() + ", " + LondonTime.dayOf(context.now()).getYear())
-                              .reference()));
+          String reference = findOrOpen(context, command.type());
+          return new CommandRunner.Written<>(
+              require(context, context.openCase(reference)).view(), reference);
         },
         reference -> view(user, reference));
+  }
+
+  private static String findOrOpen(CommandContext context, String typeId) {
+    Authority authority = ScrutinyAudit.authority(context.request());
+    ReviewType type =
+        context
+            .caller()
+            .framework()
+            .pathway(typeId)
+            .filter(found -> authority.audits(context.person(), found))
+            .orElseThrow(
+                () ->
+                    RollbackException.refused(
+                        Reason.authority("Your role does not carry out this type of audit.")));
+    for (ScrutinyAudit audit : ScrutinyAudit.all(context.request())) {
+      if (audit.review().type().id().equals(type.id()) && audit.submission().isEmpty()) {
+        return audit.reference();
+      }
+    }
+    return open(context, type, type.name() + ", " + LondonTime.dayOf(context.now()).getYear())
+        .reference();
   }
 
   static CaseRow open(CommandContext context, ReviewType type, String title) {
@@ -92,26 +88,21 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
   /** Executes a command on the sample, a worksheet or the report. */
   public Outcome<ScrutinyAuditView> execute(
       TenantUser user, String reference, ScrutinyAuditCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          new ScrutinyAuditCommandHandler(context, require(context, reference)).handle(command);
-          return written(context, reference);
+        (context, opened) -> {
+          new ScrutinyAuditCommandHandler(context, require(context, opened)).handle(command);
+          return require(context, context.openCase(reference)).view();
         },
-        where -> view(user, where));
+        () -> view(user, reference));
   }
 
-  private static ScrutinyAudit require(CommandContext context, String reference) {
-    return ScrutinyAudit.of(context.request(), context.openCase(reference))
+  private static ScrutinyAudit require(CommandContext context, RequestContext.OpenedCase opened) {
+    return ScrutinyAudit.of(context.request(), opened)
         .orElseThrow(() -> RollbackException.notFound("audit"));
-  }
-
-  private static CommandRunner.Written<ScrutinyAuditView> written(
-      CommandContext context, String reference) {
-    return new CommandRunner.Written<>(require(context, reference).view(), reference);
   }
 
   public Optional<ScrutinyAuditView> view(TenantUser user, String reference) {
@@ -151,28 +142,19 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
     return read(
             user,
             reference,
-            audit ->
-                audit
-                    .sampled(position)
-                    .flatMap(
-                        sampled -> {
-                          Optional<FileView> file =
-                              new WorksheetBuilder(sampled)
-                                  .files().stream()
-                                      .filter(found -> found.id().equals(id))
-                                      .findFirst();
-                          file.ifPresent(
-                              found ->
-                                  audit
-                                      .request()
-                                      .accessLog()
-                                      .logFile(
-                                          audit.request().caller(),
-                                          found.sequence(),
-                                          sampled.row().id()));
-                          return file;
-                        }))
+            audit -> audit.sampled(position).flatMap(sampled -> readFile(sampled, id)))
         .flatMap(file -> attachments.openChecked(user, file));
+  }
+
+  private static Optional<FileView> readFile(SampledCase sampled, String id) {
+    RequestContext request = sampled.request();
+    Optional<FileView> file =
+        new WorksheetBuilder(sampled)
+            .files().stream().filter(found -> found.id().equals(id)).findFirst();
+    file.ifPresent(
+        found ->
+            request.accessLog().logFile(request.caller(), found.sequence(), sampled.row().id()));
+    return file;
   }
 
   /** Returns the submitted report, or the caller's own draft. */
@@ -229,16 +211,15 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
   /** Adds, replaces or removes an entry in the caller's diary. */
   public Outcome<ScrutinyWorkspace> diary(
       TenantUser user, ScrutinyAuditCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onPartnership(
         user,
+        "diary",
         command,
         options,
-        Optional.empty(),
         context -> {
           new DiaryHandler(context).handle(command);
-          return new CommandRunner.Written<>(
-              new WorkspaceBuilder(context.request()).build(), "diary");
+          return new WorkspaceBuilder(context.request()).build();
         },
-        where -> workspace(user));
+        () -> workspace(user));
   }
 }

@@ -9,6 +9,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
@@ -72,22 +73,25 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         Optional.empty(),
-        context -> {
-          AuditSampler samples = new AuditSampler(context.request());
-          if (!samples.isVisibleToCaller()) {
-            throw RollbackException.notFound("sample");
-          }
-          PartnershipJournal journal = PartnershipJournal.of(context.request());
-          PartnershipData.StoredJournal after =
-              journal.append(
-                  journal.journal(),
-                  context.proposal(List.of(samples.draw(command))),
-                  false,
-                  context.caller().framework());
-          return new CommandRunner.Written<>(
-              samples.view(after.entries().get(after.entries().size() - 1)),
-              Integer.toString(after.entries().size()));
-        },
-        place -> sample(user, Long.parseLong(place)));
+        context -> appendSample(context, command),
+        sequence -> sample(user, Long.parseLong(sequence)));
+  }
+
+  private static CommandRunner.Written<SampleView> appendSample(
+      CommandContext context, SamplingCommand.DrawSample command) {
+    AuditSampler samples = new AuditSampler(context.request());
+    if (!samples.isVisibleToCaller()) {
+      throw RollbackException.notFound("sample");
+    }
+    PartnershipJournal journal = PartnershipJournal.of(context.request());
+    PartnershipData.StoredJournal after =
+        journal.append(
+            journal.journal(),
+            context.proposal(List.of(samples.draw(command))),
+            false,
+            context.caller().framework());
+    return new CommandRunner.Written<>(
+        samples.view(after.entries().get(after.entries().size() - 1)),
+        Integer.toString(after.entries().size()));
   }
 }

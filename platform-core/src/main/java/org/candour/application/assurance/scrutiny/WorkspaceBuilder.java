@@ -31,6 +31,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.RecurringObligation;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
 
 /** Builds the caller's {@link ScrutinyWorkspace} in one partnership. */
@@ -72,37 +73,22 @@ record WorkspaceBuilder(RequestContext request) {
               .flatMap(framework::pathway)
               .map(ScrutinyRules::of)
               .orElse(ScrutinyRules.NONE);
-      bodies
-          .computeIfAbsent(
-              duty.body().orElse(BodyFile.NO_BODY), body -> calculator.of(request.person(), body))
-          .stream()
-          .flatMap(view -> view.obligations(duty.id()).stream())
-          .map(RecurringObligation::expected)
-          .filter(ExpectedOccurrence::open)
-          .map(ExpectedOccurrence::by)
-          .min(Comparator.naturalOrder())
-          .ifPresent(
-              due -> {
-                if (opens.report().isPresent()) {
-                  dueByType.put(duty.opens().orElseThrow(), due);
-                } else if (opens.diary()) {
-                  tasks.add(
-                      task(
-                          ScrutinyWorkspace.TaskKind.DIARY,
-                          "",
-                          "Record a one-to-one",
-                          duty.name(),
-                          Optional.of(due)));
-                } else {
-                  tasks.add(
-                      task(
-                          ScrutinyWorkspace.TaskKind.DUTY,
-                          duty.id(),
-                          duty.name(),
-                          "Recurring task",
-                          Optional.of(due)));
-                }
-              });
+      Optional<BodyView> body =
+          bodies.computeIfAbsent(
+              duty.body().orElse(BodyFile.NO_BODY), id -> calculator.of(request.person(), id));
+      Optional<LocalDate> due = body.flatMap(view -> nextDue(view, duty));
+      if (due.isEmpty()) {
+        continue;
+      }
+      if (opens.report().isPresent()) {
+        dueByType.put(duty.opens().orElseThrow(), due.get());
+      } else if (opens.diary()) {
+        tasks.add(
+            task(ScrutinyWorkspace.TaskKind.DIARY, "", "Record a one-to-one", duty.name(), due));
+      } else {
+        tasks.add(
+            task(ScrutinyWorkspace.TaskKind.DUTY, duty.id(), duty.name(), "Recurring task", due));
+      }
     }
     framework.matterTypes().stream()
         .filter(type -> authority.audits(request.person(), type))
@@ -117,27 +103,32 @@ record WorkspaceBuilder(RequestContext request) {
     return tasks;
   }
 
+  private static Optional<LocalDate> nextDue(BodyView body, RecurringDuty duty) {
+    return body.obligations(duty.id()).stream()
+        .map(RecurringObligation::expected)
+        .filter(ExpectedOccurrence::open)
+        .map(ExpectedOccurrence::by)
+        .min(Comparator.naturalOrder());
+  }
+
   private ScrutinyWorkspace.Task auditTask(
       ReviewType type, List<ScrutinyAuditView> audits, Optional<LocalDate> due) {
-    return audits.stream()
-        .filter(audit -> audit.type().id().equals(type.id()) && audit.submitted().isEmpty())
-        .findFirst()
-        .map(
-            audit ->
-                task(
-                    ScrutinyWorkspace.TaskKind.AUDIT,
-                    audit.reference(),
-                    nextStep(audit),
-                    type.name() + ": " + Sentence.uncapitalise(audit.status()),
-                    due))
-        .orElseGet(
-            () ->
-                task(
-                    ScrutinyWorkspace.TaskKind.BEGIN_AUDIT,
-                    type.id(),
-                    "Begin the " + Sentence.uncapitalise(type.name()),
-                    "Not begun",
-                    due));
+    for (ScrutinyAuditView audit : audits) {
+      if (audit.type().id().equals(type.id()) && audit.submitted().isEmpty()) {
+        return task(
+            ScrutinyWorkspace.TaskKind.AUDIT,
+            audit.reference(),
+            nextStep(audit),
+            type.name() + ": " + Sentence.uncapitalise(audit.status()),
+            due);
+      }
+    }
+    return task(
+        ScrutinyWorkspace.TaskKind.BEGIN_AUDIT,
+        type.id(),
+        "Begin the " + Sentence.uncapitalise(type.name()),
+        "Not begun",
+        due);
   }
 
   private static String nextStep(ScrutinyAuditView audit) {
@@ -220,26 +211,21 @@ record WorkspaceBuilder(RequestContext request) {
 
   private List<ScrutinyWorkspace.DiaryEntry> diary() {
     return DiaryHandler.ownEntries(request).stream()
-        .map(
-            entry ->
-                new ScrutinyWorkspace.DiaryEntry(
-                    entry.sequence(),
-                    entry.event().activity(),
-                    entry.event().on(),
-                    entry.planned(),
-                    entry
-                        .event()
-                        .body()
-                        .flatMap(
-                            body -> entry.event().meeting().map(meeting -> body + "/" + meeting)),
-                    entry
-                        .event()
-                        .answers()
-                        .getOrDefault(ScrutinyAuditEvent.SUBJECT, new Value.Erased())
-                        .displayText(),
-                    ScrutinyAudit.text(entry.event().answers(), ScrutinyAuditEvent.NOTES)))
+        .map(WorkspaceBuilder::diaryEntry)
         .sorted(Comparator.comparing(ScrutinyWorkspace.DiaryEntry::on).reversed())
         .toList();
+  }
+
+  private static ScrutinyWorkspace.DiaryEntry diaryEntry(Diary.Entry entry) {
+    ScrutinyAuditEvent.DiaryEntryAdded event = entry.event();
+    return new ScrutinyWorkspace.DiaryEntry(
+        entry.sequence(),
+        event.activity(),
+        event.on(),
+        entry.planned(),
+        event.body().flatMap(body -> event.meeting().map(meeting -> body + "/" + meeting)),
+        event.answers().getOrDefault(ScrutinyAuditEvent.SUBJECT, new Value.Erased()).displayText(),
+        ScrutinyAudit.text(event.answers(), ScrutinyAuditEvent.NOTES));
   }
 
   private AccessScope scope() {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -226,5 +227,15 @@ public record TenantAdminService(
       errors.add(Reason.input("post", "Select the administrator’s role"));
     }
     return errors;
+  }
+
+  /** Returns the names, by id, of the posts that a first administrator can hold. */
+  public Map<String, String> administratorPosts() {
+    Map<String, String> names = new LinkedHashMap<>();
+    templates().stream()
+        .flatMap(template -> template.framework().posts().values().stream())
+        .filter(Post::inBusinessUnit)
+        .forEach(post -> names.put(post.id(), post.name()));
+    return names;
   }
 }

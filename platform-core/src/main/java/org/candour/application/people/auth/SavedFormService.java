@@ -51,9 +51,10 @@ public class SavedFormService {
 
     /** Returns the purpose encoded in a form id. */
     public static Purpose of(String id) {
-      return id.startsWith(ANSWERED.idPrefix)
-          ? ANSWERED
-          : id.startsWith(GIVEN_BACK.idPrefix) ? GIVEN_BACK : TOO_LATE;
+      if (id.startsWith(ANSWERED.idPrefix)) {
+        return ANSWERED;
+      }
+      return id.startsWith(GIVEN_BACK.idPrefix) ? GIVEN_BACK : TOO_LATE;
     }
   }
 
@@ -192,20 +193,25 @@ public class SavedFormService {
         .of(partnership, owner(tx, partnership, account), now())
         .stream()
         .filter(row -> ids.test(row.id()))
-        .flatMap(
-            row ->
-                cipher(partnership, account, browser, row.id()).decrypt(row.sealed()).stream()
-                    .map(SavedFormService::deserialise)
-                    .map(
-                        c ->
-                            new SavedForm(
-                                partnership,
-                                row.id(),
-                                row.savedAt(),
-                                row.until(),
-                                c.address(),
-                                c.title(),
-                                c.fields())));
+        .flatMap(row -> decrypt(partnership, account, browser, row).stream());
+  }
+
+  private static Optional<SavedForm> decrypt(
+      PartnershipId partnership, PersonId account, Secret browser, SavedFormRow row) {
+    Optional<Content> decrypted =
+        cipher(partnership, account, browser, row.id())
+            .decrypt(row.sealed())
+            .map(SavedFormService::deserialise);
+    return decrypted.map(
+        content ->
+            new SavedForm(
+                partnership,
+                row.id(),
+                row.savedAt(),
+                row.until(),
+                content.address(),
+                content.title(),
+                content.fields()));
   }
 
   /** A form is stored under the person, and encrypted for the account that submitted it. */

@@ -31,10 +31,11 @@ public record SessionState(PersonId person, Standing status, Instant ends, boole
     Instant over = row.startedAt().plus(limits.longest());
     boolean last = !over.isAfter(idle);
     Instant ends = row.endedAt().orElse(last ? over : idle);
-    Standing standing =
-        row.endedAt().isPresent()
-            ? Standing.SIGNED_OUT
-            : now.isBefore(ends) ? Standing.SIGNED_IN : last ? Standing.OVER : Standing.IDLE;
+    if (row.endedAt().isPresent()) {
+      return new SessionState(row.person(), Standing.SIGNED_OUT, ends, last);
+    }
+    Standing timedOut = last ? Standing.OVER : Standing.IDLE;
+    Standing standing = now.isBefore(ends) ? Standing.SIGNED_IN : timedOut;
     return new SessionState(row.person(), standing, ends, last);
   }
 

@@ -43,15 +43,13 @@ record DirectoryImport(
     }
     ImportOrganisations command = new ImportOrganisations(preview.parsedRows(), handOver);
     Outcome<ImportResult> outcome =
-        runner.write(
-            directory.caller().user(),
+        runner.onPartnership(
+            user(),
+            "",
             command,
             CommandOptions.now(),
-            Optional.empty(),
-            context ->
-                new CommandRunner.Written<>(
-                    new ImportResult(preview, true, add(context, command)), ""),
-            repeated -> Optional.of(ImportResult.unsaved(preview)));
+            context -> new ImportResult(preview, true, add(context, command)),
+            () -> Optional.of(ImportResult.unsaved(preview)));
     if (outcome instanceof Outcome.Done<ImportResult>) {
       imports().remember(preview);
     }
@@ -60,7 +58,7 @@ record DirectoryImport(
 
   private static List<IssuedInvitationLink> add(
       CommandContext context, ImportOrganisations command) {
-    if (!context.caller().inBusinessUnit()) {
+    if (!DirectoryView.isManagedBy(context.caller())) {
       throw RollbackException.notFound("organisation");
     }
     List<String> ids =

@@ -28,4 +28,22 @@ public record DirectoryView(
   public List<OrganisationContact> contactsOf(String id) {
     return contacts.getOrDefault(id, List.of());
   }
+
+  public static boolean isReadableBy(Caller caller) {
+    return isManagedBy(caller) || caller.scrutineer();
+  }
+
+  static boolean isManagedBy(Caller caller) {
+    return caller.inBusinessUnit();
+  }
+
+  /** Whether the reader looks after the directory. */
+  public boolean canManage() {
+    return isManagedBy(caller);
+  }
+
+  /** The same, unless the partnership is closed. */
+  public boolean canEdit() {
+    return canManage() && !caller.closed();
+  }
 }

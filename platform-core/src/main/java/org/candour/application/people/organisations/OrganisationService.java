@@ -34,7 +34,7 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
 
   private static Optional<DirectoryView> view(RequestContext request) {
     Caller caller = request.caller();
-    return caller.inBusinessUnit() || caller.scrutineer()
+    return DirectoryView.isReadableBy(caller)
         ? Optional.of(
             new DirectoryView(
                 caller, request.data().directory().all(), new AgencyContacts(request).all()))
@@ -48,7 +48,7 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
    */
   public Optional<TableImport> importer(TenantUser user, boolean handOver) {
     return view(user)
-        .filter(view -> view.caller().inBusinessUnit())
+        .filter(DirectoryView::canManage)
         .map(view -> new DirectoryImport(runner, queries, view, handOver));
   }
 
@@ -93,7 +93,8 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static void requireOrganisation(CommandContext context, String id) {
-    if (!context.caller().inBusinessUnit() || context.data().directory().find(id).isEmpty()) {
+    if (!DirectoryView.isManagedBy(context.caller())
+        || context.data().directory().find(id).isEmpty()) {
       throw RollbackException.notFound("organisation");
     }
   }

@@ -140,7 +140,7 @@ public class SandboxService {
 
   private Outcome<PartnershipId> begin(Caller caller, Supplier<Optional<PolicySource>> wanted) {
     PartnershipId partnership = caller.user().partnership();
-    if (!caller.inBusinessUnit() || SandboxId.isSandbox(partnership)) {
+    if (!caller.canManageSettings() || SandboxId.isSandbox(partnership)) {
       return new Outcome.NotFound<>("sandbox");
     }
     if (caller.closed()) {
@@ -195,7 +195,7 @@ public class SandboxService {
    */
   public boolean close(Caller caller) {
     PartnershipId partnership = caller.user().partnership();
-    if (!caller.inBusinessUnit()
+    if (!caller.canManageSettings()
         || !store.inTransactionWithRetry(
             tx -> tx.repository(SandboxRepository.class).close(partnership))) {
       return false;
