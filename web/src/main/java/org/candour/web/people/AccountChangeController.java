@@ -11,31 +11,29 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.common.command.InvitationCommand;
+import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit send a person a link that moves them to a new account. */
 @Path("p/{partnership}/people/account")
 @Controller
 @RequestScoped
 public class AccountChangeController extends AbstractController {
-  private static final String ADDRESS = "address";
+  private static final Control<String> ADDRESS = Control.text("address");
+
+  public record View(String name, String personId, String action, String back) {}
 
   @Inject PeopleService peopleService;
   @Inject EmailAvailability email;
@@ -45,7 +43,8 @@ public class AccountChangeController extends AbstractController {
     Caller caller = caller();
     PeopleView view = view(caller);
     PersonId person = person(view, new FormData(here.getQueryParameters()));
-    return show(200, caller, view, person, view.roster().address(person).orElse(""), List.of());
+    return flow(caller, view, person)
+        .show(FormData.empty().with(ADDRESS.name(), view.roster().address(person).orElse("")));
   }
 
   @POST
@@ -53,52 +52,34 @@ public class AccountChangeController extends AbstractController {
     Caller caller = caller();
     PeopleView view = view(caller);
     PersonId person = person(view, form);
-    boolean handsOver = !email.hasServer();
-    return OutcomePage.of(
-        peopleService.execute(
-            caller.user(),
-            new InvitationCommand.ChangeAccount(person, form.text(ADDRESS), handsOver),
-            CommandOptionFields.options(form)),
-        after -> PendingInvitationController.invitationResponse(after, caller, request),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                view,
-                person,
-                form.text(ADDRESS),
-                reasons.stream().map(AccountChangeController::error).toList()));
+    PeopleCommand command =
+        new InvitationCommand.ChangeAccount(
+            person, ADDRESS.find(form).orElse(""), !email.hasServer());
+    return flow(caller, view, person)
+        .submit(
+            form,
+            options -> peopleService.execute(user(), command, options),
+            after -> PendingInvitationController.invitationResponse(after, caller, request));
   }
 
-  private static FieldError error(Reason reason) {
-    return FieldError.of(reason, reason.field().filter(ADDRESS::equals).orElse(""));
-  }
-
-  private Response show(
-      int status,
-      Caller caller,
-      PeopleView view,
-      PersonId person,
-      String address,
-      List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "people/account.vm",
-        PeopleUrls.subpage(caller, "Move to a new account").failing(!errors.isEmpty()),
-        new AccountChangePage(
+  private static FormFlow flow(Caller caller, PeopleView view, PersonId person) {
+    View page =
+        new View(
             new AppointmentFormatter(view).name(person),
             person.value(),
             PeopleUrls.people(caller) + "/account",
-            PeopleUrls.person(caller, person),
-            address,
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
+            PeopleUrls.person(caller, person));
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "people/account.vm", PeopleUrls.subpage(caller, "Move to a new account"), page))
+        .controls(ADDRESS);
   }
 
   private PeopleView view(Caller caller) {
     return peopleService
         .view(caller.user(), Optional.empty())
-        .filter(view -> caller.inBusinessUnit())
+        .filter(view -> caller.canManageAccounts())
         .orElseThrow(NotFoundException::new);
   }
 

@@ -27,7 +27,7 @@ public record AccountRequestCard(
 
   /** Empty for users outside the business unit. */
   static List<AccountRequestCard> pending(PeopleView view, Caller caller) {
-    return caller.inBusinessUnit()
+    return caller.canManageAccounts()
         ? view.roster().pendingAccounts().stream().map(request -> of(request, view)).toList()
         : List.of();
   }

@@ -1,5 +1,6 @@
 package org.candour.web.people;
 
+import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,58 +14,126 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.InvitationCommand;
-import org.candour.application.common.command.PeopleCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.common.form.AnswerLine;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
-import org.candour.web.common.form.Question.Parts;
 import org.candour.web.common.form.Question.Pick;
 
-/** The form that appoints one person, and invites them if they are new. */
+/**
+ * The form that appoints one person, and invites them if they are new. Its stages are role and
+ * dates, declarations, and preview.
+ */
 record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData formData) {
   /** The placeholder id of a person who is not yet known to the partnership. */
   static final PersonId NEWCOMER = InvitedPerson.provisionalId("now");
 
-  private static final String WHAT = "what";
+  private static final String ROLE_SEARCH = "what";
 
   /** The field that selects one of several matching roles. */
-  private static final String WHICH = "which";
+  private static final String ROLE_CHOICE = "which";
 
   private static final String AGENCY = "agency";
-  private static final String FROM = "from";
-  private static final String UNTIL = "until";
-  private static final String MADE = "happened";
   private static final String ASK = "ask-";
+
+  private static final Control<String> ADDRESS =
+      PersonNameForm.ADDRESS.required("Enter their work email address");
+  private static final Control<String> NAME = Control.text("name").required("Enter their name");
+  private static final Control<String> TELEPHONE = Control.text("telephone");
+  private static final Control<LocalDate> FROM =
+      Control.date("from", "The first day").required("Enter the first day");
+  private static final Control<LocalDate> UNTIL = Control.date("until", "The last day");
+  private static final Control<EventTime> MADE =
+      Control.dateTime("happened", "The appointment date")
+          .required("Enter the date that the appointment was made");
+
+  Response show() {
+    return roleFlow().show(formData);
+  }
+
+  /** Shows the stage that the submission leads to, or runs the command after the last one. */
+  Response advance(
+      Function<CommandOptions, Outcome<PeopleView>> command,
+      Function<PeopleView, Response> onSuccess) {
+    if (formData.is("stage", "find")) {
+      return show();
+    }
+    return roleFlow().ifValid(formData, () -> afterRole(command, onSuccess));
+  }
+
+  private Response afterRole(
+      Function<CommandOptions, Outcome<PeopleView>> command,
+      Function<PeopleView, Response> onSuccess) {
+    if (formData.is("stage", "change")) {
+      return show();
+    }
+    if (formData.is("stage", "declare") && needsDeclarations()) {
+      return declarationsFlow().show(formData);
+    }
+    return declarationsFlow()
+        .submit(formData, options -> command.apply(withBasis(options)), onSuccess);
+  }
+
+  FormFlow roleFlow() {
+    return FormFlow.of(this::rolePage)
+        .controls(invites() ? List.of(ADDRESS, NAME) : List.of())
+        .check(data -> checkRole())
+        .controls(FROM, UNTIL)
+        .check(data -> checkPolicyHasStarted());
+  }
+
+  /** A refusal that concerns more than the declarations leads back to the first stage. */
+  FormFlow declarationsFlow() {
+    return FormFlow.of(
+            form ->
+                concernOnlyDeclarations(form.errors())
+                    ? page("people/appoint-declare.vm", form)
+                    : rolePage(form))
+        .check(data -> checkDeclarations())
+        .controls(MADE.onlyIf(data -> madeBy().isPresent()))
+        .preview(data -> preview())
+        .refusals(reasons -> reasons.stream().map(this::atControl).toList());
+  }
+
+  private FormPage rolePage(FormView form) {
+    return page(invites() ? "people/invite.vm" : "people/appoint-form.vm", form);
+  }
+
+  FormPage preview() {
+    return page("people/appoint-check.vm", FormView.empty());
+  }
 
   /** Returns the version in force on the first day, or a scheduled one that alone has the role. */
   private Framework framework() {
     return view.scheduled()
         .filter(
             next ->
-                day(FROM).filter(first -> !first.isBefore(next.inForceFrom())).isPresent()
+                FROM.find(formData).filter(first -> !first.isBefore(next.inForceFrom())).isPresent()
                     || isOnlyIn(next))
         .orElse(caller.framework());
   }
 
   private boolean isOnlyIn(Framework next) {
-    List<Pick> found = new AppointmentOptions(next).search(formData.text(WHAT));
+    List<Pick> found = new AppointmentOptions(next).search(formData.text(ROLE_SEARCH));
     List<Pick> current = new AppointmentOptions(caller.framework()).all();
     return (!found.isEmpty() && Collections.disjoint(values(found), values(current)))
         || (next.agencies().containsKey(formData.text(AGENCY))
@@ -88,22 +157,18 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     return new AppointmentOptions(framework());
   }
 
-  boolean invites() {
+  private boolean invites() {
     return person.equals(NEWCOMER);
   }
 
-  private InviteeFields newcomer() {
-    return new InviteeFields(formData);
-  }
-
   private String name() {
-    return invites() ? newcomer().name() : new AppointmentFormatter(view).name(person);
+    return invites() ? NAME.find(formData).orElse("") : new AppointmentFormatter(view).name(person);
   }
 
   /** Returns the roles that match the search text. */
   private List<Pick> matchingRoles() {
-    return choices().search(formData.text(WHAT)).stream()
-        .map(pick -> new Pick(pick.value(), pick.label(), formData.is(WHICH, pick.value())))
+    return choices().search(formData.text(ROLE_SEARCH)).stream()
+        .map(pick -> new Pick(pick.value(), pick.label(), formData.is(ROLE_CHOICE, pick.value())))
         .toList();
   }
 
@@ -125,10 +190,6 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   private Optional<Holding> holding() {
     return choices().holding(selectedRole(), agency());
-  }
-
-  private Optional<LocalDate> day(String name) {
-    return DateInput.read(name, formData).when().map(w -> w.day());
   }
 
   /** Returns the declarations required of a holder of the role. */
@@ -153,32 +214,36 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   }
 
   /** Whether a declarations stage is needed before the preview. */
-  boolean needsDeclarations() {
+  private boolean needsDeclarations() {
     return !requiredDeclarations().isEmpty() || madeBy().isPresent();
   }
 
-  AppointmentPage page(List<FieldError> errors) {
-    boolean why = errors.stream().anyMatch(FieldError::overridable);
-    return new AppointmentPage(
-        name(),
-        person.value(),
-        invites(),
-        newcomer().address(),
-        newcomer().telephone(),
-        PeopleUrls.people(caller) + (invites() ? "/invite" : "/appoint"),
-        invites() ? PeopleUrls.people(caller) : PeopleUrls.person(caller, person),
-        formData.text(WHAT),
-        matchingRoles(),
-        fromBothVersions(AppointmentOptions::all),
-        fromBothVersions(options -> options.agencies(formData.text(AGENCY))),
-        Parts.of(FROM, formData),
-        Parts.of(UNTIL, formData),
-        requiredDeclarations().stream().map(f -> question(f, errors)).toList(),
-        madeBy().orElse(""),
-        lines(),
-        formData.carried(),
-        CommandOptionFields.of(formData, why, "", errors),
-        ErrorSummary.of(errors));
+  private FormPage page(String template, FormView form) {
+    AppointmentPage.Choices choices =
+        new AppointmentPage.Choices(
+            matchingRoles(),
+            fromBothVersions(AppointmentOptions::all),
+            fromBothVersions(options -> options.agencies(formData.text(AGENCY))));
+    AppointmentPage page =
+        new AppointmentPage(
+            name(),
+            person.value(),
+            invites(),
+            address(),
+            PeopleUrls.people(caller) + (invites() ? "/invite" : "/appoint"),
+            invites() ? PeopleUrls.people(caller) : PeopleUrls.person(caller, person),
+            choices,
+            requiredDeclarations().stream().map(field -> question(field, form.errors())).toList(),
+            madeBy().orElse(""),
+            lines());
+    return new FormPage(
+        template,
+        PeopleUrls.subpage(caller, invites() ? "Invite a person" : "Appoint a person"),
+        page);
+  }
+
+  private String address() {
+    return WorkEmailAddress.extract(formData.text(ADDRESS.name()));
   }
 
   private Question question(Field field, List<FieldError> errors) {
@@ -190,22 +255,28 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     List<AnswerLine> lines = new ArrayList<>();
     lines.add(new AnswerLine("Person", name()));
     if (invites()) {
-      lines.addAll(newcomer().lines());
+      lines.add(new AnswerLine("Work email address", address()));
+      TELEPHONE.find(formData).ifPresent(number -> lines.add(new AnswerLine("Telephone", number)));
     }
     lines.add(
         new AnswerLine(
             "Role", holding().map(h -> FrameworkNames.holding(framework(), h)).orElse("")));
     lines.add(
         new AnswerLine("Agency or organisation", framework().register().agencyName(agency())));
-    lines.add(new AnswerLine("First day", day(FROM).map(LondonTime::format).orElse("")));
-    lines.add(new AnswerLine("Last day", day(UNTIL).map(LondonTime::format).orElse("Not set")));
+    lines.add(new AnswerLine("First day", FROM.find(formData).map(LondonTime::format).orElse("")));
+    lines.add(
+        new AnswerLine("Last day", UNTIL.find(formData).map(LondonTime::format).orElse("Not set")));
     lines.addAll(AnswerLine.of(requiredDeclarations(), answers().values()));
     madeBy()
         .ifPresent(
             by ->
                 lines.add(
                     new AnswerLine(
-                        "Made by " + by, day(MADE).map(LondonTime::format).orElse("Not given"))));
+                        "Made by " + by,
+                        MADE.find(formData)
+                            .map(EventTime::day)
+                            .map(LondonTime::format)
+                            .orElse("Not given"))));
     if (!formData.text("why").isEmpty()) {
       lines.add(new AnswerLine("Reason", formData.text("why")));
     }
@@ -216,79 +287,60 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     return FormAnswers.read(ASK, requiredDeclarations(), formData);
   }
 
-  /** Validates the role, the agency, the dates and any new person's details. */
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>();
-    if (invites()) {
-      errors.addAll(newcomer().validate());
-    }
+  private List<FieldError> checkRole() {
     if (selectedRole().isEmpty()) {
-      errors.add(missingRoleError());
-    } else if (agency().isEmpty()) {
-      errors.add(FieldError.input(AGENCY, "Select their agency or organisation"));
+      return List.of(missingRoleError());
     }
-    validateDate(FROM, "The first day ", errors);
-    validateDate(UNTIL, "The last day ", errors);
-    if (FieldError.messageFor(FROM, errors).isEmpty() && day(FROM).isEmpty()) {
-      errors.add(FieldError.input(FROM, "Enter the first day"));
+    return agency().isEmpty()
+        ? List.of(FieldError.input(AGENCY, "Select their agency or organisation"))
+        : List.of();
+  }
+
+  private List<FieldError> checkPolicyHasStarted() {
+    Optional<LocalDate> start = view.scheduled().filter(this::isOnlyIn).map(Framework::inForceFrom);
+    if (start.isEmpty() || FROM.find(formData).filter(start.get()::isAfter).isEmpty()) {
+      return List.of();
     }
-    view.scheduled()
-        .filter(this::isOnlyIn)
-        .map(Framework::inForceFrom)
-        .filter(start -> day(FROM).filter(start::isAfter).isPresent())
-        .ifPresent(
-            start ->
-                errors.add(
-                    FieldError.input(
-                        FROM,
-                        "Enter "
-                            + LondonTime.format(start)
-                            + " or later. The policy that adds this role or organisation starts then")));
-    return errors;
+    return List.of(
+        FieldError.input(
+            FROM.name(),
+            "Enter "
+                + LondonTime.format(start.get())
+                + " or later. The policy that adds this role or organisation starts then"));
   }
 
   private FieldError missingRoleError() {
-    String typed = formData.text(WHAT);
+    String typed = formData.text(ROLE_SEARCH);
     int found = matchingRoles().size();
     if (typed.isEmpty()) {
-      return FieldError.input(WHAT, "Enter their role");
+      return FieldError.input(ROLE_SEARCH, "Enter their role");
     }
     return found == 0
-        ? FieldError.input(WHAT, "No role matches “" + typed + "”. Try another word")
-        : FieldError.input(WHICH, "Select one of the " + found + " roles found");
+        ? FieldError.input(ROLE_SEARCH, "No role matches “" + typed + "”. Try another word")
+        : FieldError.input(ROLE_CHOICE, "Select one of the " + found + " roles found");
   }
 
-  /** Validates the declarations. */
-  List<FieldError> validateDeclarations() {
-    List<FieldError> errors = new ArrayList<>(answers().errors());
-    requiredDeclarations().stream()
-        .filter(f -> !answers().values().containsKey(f.id()))
-        .filter(f -> FieldError.messageFor(ASK + f.id(), errors).isEmpty())
-        .forEach(f -> errors.add(FieldError.input(ASK + f.id(), "Answer “" + f.label() + "”")));
-    if (madeBy().isPresent()) {
-      validateDate(MADE, "The appointment date ", errors);
-      if (FieldError.messageFor(MADE, errors).isEmpty() && day(MADE).isEmpty()) {
-        errors.add(FieldError.input(MADE, "Enter the date that the appointment was made"));
+  List<FieldError> checkDeclarations() {
+    FormAnswers answers = answers();
+    List<FieldError> errors = new ArrayList<>(answers.errors());
+    for (Field field : requiredDeclarations()) {
+      String control = ASK + field.id();
+      if (!answers.values().containsKey(field.id())
+          && FieldError.messageFor(control, errors).isEmpty()) {
+        errors.add(FieldError.input(control, "Answer “" + field.label() + "”"));
       }
     }
     return errors;
   }
 
-  private void validateDate(String name, String called, List<FieldError> errors) {
-    DateInput.read(name, formData)
-        .errors()
-        .ifPresent(w -> errors.add(FieldError.input(name, called + w)));
-  }
-
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
+  FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
     String control =
         switch (field) {
-          case "post", "seat", "body" -> WHAT;
-          case AGENCY, FROM, UNTIL, MADE -> field;
-          case InviteeFields.NAME, InviteeFields.ADDRESS, InviteeFields.TELEPHONE ->
-              invites() ? field : "";
+          case "post", "seat", "body" -> ROLE_SEARCH;
+          case AGENCY, "from", "until", "happened" -> field;
+          case "name", "address", "telephone" -> invites() ? field : "";
           default ->
               requiredDeclarations().stream().anyMatch(f -> f.id().equals(field))
                   ? ASK + field
@@ -297,55 +349,42 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     return FieldError.of(reason, control);
   }
 
-  /** Whether all the reasons concern the declarations, so that their page should be shown again. */
-  boolean concernsDeclarations(List<Reason> reasons) {
-    return reasons.stream()
-        .map(this::errors)
-        .allMatch(w -> w.control().startsWith(ASK) || w.control().equals(MADE));
+  private static boolean concernOnlyDeclarations(List<FieldError> errors) {
+    return errors.stream()
+        .map(FieldError::control)
+        .allMatch(control -> control.startsWith(ASK) || control.equals(MADE.name()));
   }
 
   /**
-   * Builds the command.
+   * Builds the command for a new person.
    *
    * @param handsOver whether the inviter is given the link because no email is sent
    */
-  PeopleCommand command(boolean handsOver) {
-    return invites() ? invite(handsOver) : appoint();
-  }
-
-  private InvitationCommand.InvitePerson invite(boolean handsOver) {
+  InvitationCommand.InvitePerson invitation(boolean handsOver) {
     return new InvitationCommand.InvitePerson(
-        newcomer().name(),
-        newcomer().address(),
-        Optional.of(newcomer().telephone()).filter(number -> !number.isEmpty()),
+        NAME.get(formData),
+        ADDRESS.get(formData),
+        TELEPHONE.find(formData),
         agency(),
         holding().orElseThrow(),
-        day(FROM).orElseThrow(),
-        day(UNTIL),
+        FROM.get(formData),
+        UNTIL.find(formData),
         answers().values(),
         handsOver);
   }
 
-  private AppointmentCommand.Appoint appoint() {
+  AppointmentCommand.Appoint appointment() {
     return new AppointmentCommand.Appoint(
         person,
         agency(),
         holding().orElseThrow(),
-        day(FROM).orElseThrow(),
-        day(UNTIL),
+        FROM.get(formData),
+        UNTIL.find(formData),
         answers().values());
   }
 
-  /** Returns the command options. An appointment made by another party is recorded as a report. */
-  CommandOptions options() {
-    CommandOptions plain = CommandOptionFields.options(formData);
-    return madeBy().isEmpty()
-        ? plain
-        : new CommandOptions(
-            EntryBasis.REPORT,
-            DateInput.read(MADE, formData).when(),
-            plain.why(),
-            Optional.empty(),
-            plain.key());
+  /** An appointment made by another party is recorded as a report. */
+  private CommandOptions withBasis(CommandOptions options) {
+    return madeBy().isEmpty() ? options : options.reportedAt(MADE.get(formData));
   }
 }

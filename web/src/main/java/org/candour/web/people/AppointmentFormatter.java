@@ -71,28 +71,28 @@ record AppointmentFormatter(PeopleView view) {
     return view.roster()
         .invitation(person)
         .filter(InvitedPerson::isPending)
-        .or(() -> view.roster().accountChange(person).filter(link -> caller.inBusinessUnit()))
-        .map(
-            invitedPerson ->
-                new PendingInvitationRow(
-                    invitedPerson.person().value(),
-                    name(person),
-                    PeopleUrls.person(caller, person),
-                    (invitedPerson.moves().isPresent()
-                            ? "Link for a new account sent on "
-                            : "Invited on ")
-                        + LondonTime.format(LondonTime.dayOf(invitedPerson.since()))
-                        + ", not yet accepted.",
-                    view.now().isBefore(invitedPerson.until())
-                        ? "The link works until "
-                            + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
-                            + "."
-                        : "The link expired on "
-                            + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
-                            + ". Send it again, or withdraw it.",
-                    invitedPerson.moves().isPresent()
-                        ? List.of(accountChange(invitedPerson))
-                        : of(person).stream().map(this::offered).toList()));
+        .or(() -> view.roster().accountChange(person).filter(link -> caller.canManageAccounts()))
+        .map(invited -> invitationRow(invited, person, caller));
+  }
+
+  private PendingInvitationRow invitationRow(
+      InvitedPerson invited, PersonId person, Caller caller) {
+    boolean changesAccount = invited.moves().isPresent();
+    String sent = LondonTime.format(LondonTime.dayOf(invited.since()));
+    String expiry = LondonTime.format(LondonTime.dayOf(invited.until()));
+    return new PendingInvitationRow(
+        invited.person().value(),
+        name(person),
+        PeopleUrls.person(caller, person),
+        (changesAccount ? "Link for a new account sent on " : "Invited on ")
+            + sent
+            + ", not yet accepted.",
+        view.now().isBefore(invited.until())
+            ? "The link works until " + expiry + "."
+            : "The link expired on " + expiry + ". Send it again, or withdraw it.",
+        changesAccount
+            ? List.of(accountChange(invited))
+            : of(person).stream().map(this::offered).toList());
   }
 
   private String accountChange(InvitedPerson link) {

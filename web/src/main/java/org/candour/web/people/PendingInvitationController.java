@@ -21,10 +21,9 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /**
  * Handles the invitation buttons on the People page: send again, withdraw, and confirm or decline
@@ -46,24 +45,23 @@ public class PendingInvitationController extends AbstractController {
   }
 
   @POST
-  public Response send(FormData formData, @Context HttpServletRequest request) {
+  public Response send(FormData data, @Context HttpServletRequest request) {
     Caller caller = caller();
-    PeopleCommand command = command(formData);
-    return OutcomePage.of(
-        peopleService.execute(caller.user(), command, CommandOptionFields.options(formData)),
-        view -> completed(view, message(command), caller, request),
-        (status, reasons) ->
-            PageResponses.show(
-                status,
-                "people/people.vm",
-                PeopleUrls.page(caller, "People").failing(true),
-                PeoplePage.of(
-                        peopleService
-                            .view(caller.user(), Optional.empty())
-                            .orElseThrow(NotFoundException::new),
-                        UncoveredWorkSection.none(),
-                        caller)
-                    .withErrors(reasons.stream().map(r -> FieldError.of(r, "")).toList())));
+    PeopleCommand command = command(data);
+    return FormFlow.of(form -> peoplePage(caller))
+        .submit(
+            data,
+            options -> peopleService.execute(user(), command, options),
+            view -> completed(view, message(command), caller, request));
+  }
+
+  private FormPage peoplePage(Caller caller) {
+    PeopleView view =
+        peopleService.view(user(), Optional.empty()).orElseThrow(NotFoundException::new);
+    return new FormPage(
+        "people/people.vm",
+        PeopleUrls.page(caller, "People"),
+        PeoplePage.of(view, UncoveredWorkSection.none(), caller));
   }
 
   private PeopleCommand command(FormData form) {

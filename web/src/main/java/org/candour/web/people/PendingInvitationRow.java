@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param since a sentence saying when it was sent
  * @param until a sentence saying when its link expires
- * @param holds the appointments that await the invitee
+ * @param roles the appointments that await the invitee
  */
 public record PendingInvitationRow(
-    String who, String name, String href, String since, String until, List<String> holds) {}
+    String personId, String name, String href, String since, String until, List<String> roles) {}

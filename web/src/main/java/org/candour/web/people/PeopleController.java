@@ -25,9 +25,10 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a partnership's people, the seats of its bodies, and its own journal. */
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class PeopleController extends AbstractController {
+  private static final Control<LocalDate> SEATS_ON = Control.date("on", "The day");
+
   @Inject ListService listService;
   @Inject AuditTrailService auditTrailService;
   @Inject PeopleService peopleService;
@@ -59,13 +62,13 @@ public class PeopleController extends AbstractController {
   @GET
   @Path("person")
   public Response person(
-      @QueryParam("who") @DefaultValue("") String who,
+      @QueryParam("who") @DefaultValue("") String personId,
       @QueryParam("done") @Nullable String done,
       @QueryParam("ended") @DefaultValue("") String ended) {
     Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
     PersonId person =
-        new AppointmentFormatter(view).person(who).orElseThrow(NotFoundException::new);
+        new AppointmentFormatter(view).person(personId).orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "people/person.vm",
         PeopleUrls.subpage(caller, new AppointmentFormatter(view).name(person))
@@ -90,16 +93,14 @@ public class PeopleController extends AbstractController {
   @Path("seats")
   public Response seats(@Context UriInfo here) {
     Caller caller = caller();
-    FormData formData = new FormData(here.getQueryParameters());
-    DateInput on = DateInput.read("on", formData);
-    List<FieldError> errors =
-        on.errors().map(w -> FieldError.input("on", "The day " + w)).stream().toList();
-    Optional<LocalDate> day = on.when().map(w -> w.day());
-    return PageResponses.show(
-        errors.isEmpty() ? 200 : 422,
-        "people/seats.vm",
-        PeopleUrls.page(caller, "Membership").failing(!errors.isEmpty()),
-        SeatsPage.of(view(caller, day), caller, formData, errors));
+    FormData query = new FormData(here.getQueryParameters());
+    SeatsPage seats = SeatsPage.of(view(caller, SEATS_ON.find(query)), caller);
+    FormFlow flow =
+        FormFlow.of(
+                form ->
+                    new FormPage("people/seats.vm", PeopleUrls.page(caller, "Membership"), seats))
+            .controls(SEATS_ON);
+    return flow.ifValid(query, () -> flow.show(query));
   }
 
   @GET

@@ -102,13 +102,13 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
       return Optional.of(
           confirmed ? history.people().roster().resolve(request.invited()) : request.person());
     }
-    Optional<PersonId> person =
-        entry.event() instanceof PersonNamed named
-            ? Optional.of(named.person())
-            : entry.event() instanceof HowToReach reach
-                ? Optional.of(reach.person())
-                : Optional.empty();
-    return person.map(history.people().roster()::resolve);
+    if (entry.event() instanceof PersonNamed named) {
+      return Optional.of(history.people().roster().resolve(named.person()));
+    }
+    if (entry.event() instanceof HowToReach reach) {
+      return Optional.of(history.people().roster().resolve(reach.person()));
+    }
+    return Optional.empty();
   }
 
   private List<Answer> answers(JournalEntry of) {

@@ -30,9 +30,10 @@ public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Histor
   private static HistoryItem.Links links(
       FormattedEntry formattedEntry, boolean manages, Caller caller) {
     JournalEntry entry = formattedEntry.entry();
-    boolean may = entry.event() instanceof Appointed || entry.event() instanceof AppointmentEnded;
+    boolean withdrawable =
+        entry.event() instanceof Appointed || entry.event() instanceof AppointmentEnded;
     return new HistoryItem.Links(
-        manages && may && formattedEntry.later().isEmpty()
+        manages && withdrawable && formattedEntry.later().isEmpty()
             ? PeopleUrls.withdraw(caller, entry.sequence())
             : "",
         EntryErasurePolicy.canErase(caller, entry)

@@ -3,7 +3,6 @@ package org.candour.web.people;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
@@ -12,15 +11,13 @@ import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of a partnership's people, split into those with a current appointment and the rest.
  *
  * @param left the due work that has no one to do it
  * @param add the URL for inviting a person; empty if the user may not
- * @param here the URL for resending and withdrawing invitations
+ * @param invitationsUrl the URL for resending and withdrawing invitations
  * @param accounts accounts that are waiting for confirmation
  * @param invited the pending invitations
  * @param tried the people whose used invitation link was recently tried by another account
@@ -31,12 +28,10 @@ public record PeoplePage(
     UncoveredWorkSection left,
     List<Row> holding,
     List<Row> others,
-    String here,
-    String key,
+    String invitationsUrl,
     List<AccountRequestCard> accounts,
     List<PendingInvitationRow> invited,
-    List<LinkReuse> tried,
-    ErrorSummary errors) {
+    List<LinkReuse> tried) {
   /** How long an attempt to reuse an invitation link is reported. */
   private static final Duration LINK_REUSE_WINDOW = Duration.ofDays(30);
 
@@ -64,11 +59,9 @@ public record PeoplePage(
         all.stream().filter(r -> !r.now().isEmpty()).toList(),
         all.stream().filter(r -> r.now().isEmpty()).toList(),
         PeopleUrls.people(caller) + "/invited",
-        UUID.randomUUID().toString(),
         AccountRequestCard.pending(view, caller),
         invited(view, caller),
-        tried(view, caller),
-        ErrorSummary.of(List.of()));
+        tried(view, caller));
   }
 
   /** Returns the pending invitations, which only users who can invite may see. */
@@ -93,22 +86,6 @@ public record PeoplePage(
                         PeopleUrls.person(caller, attempt.getKey())),
                     LondonTime.format(attempt.getValue())))
         .toList();
-  }
-
-  /** Returns a copy that shows the errors from a refused action. */
-  PeoplePage withErrors(List<FieldError> against) {
-    return new PeoplePage(
-        tabs,
-        add,
-        left,
-        holding,
-        others,
-        here,
-        key,
-        accounts,
-        invited,
-        tried,
-        ErrorSummary.of(against));
   }
 
   private static Row row(PersonId person, AppointmentFormatter formatter, Caller caller) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
+import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -81,7 +82,7 @@ public final class PeopleUrls {
   public static List<Link> tabs(Caller caller, boolean readsHistory, String activeTab) {
     List<Link> tabs = new ArrayList<>();
     tabs.add(tab(caller, "People", "", activeTab));
-    if (caller.inBusinessUnit() || caller.scrutineer()) {
+    if (DirectoryView.isReadableBy(caller)) {
       tabs.add(
           new Link(
               "Organisations",

@@ -1,99 +1,110 @@
 package org.candour.web.people;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.people.WorkEmailAddress;
-import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** The form that adds or renames a person. */
-record PersonNameForm(PeopleView view, Caller caller, FormData formData) {
-  private static final String WHO = "who";
-  private static final String NAME = "name";
-  private static final String ADDRESS = "address";
+record PersonNameForm(PeopleView view, Caller caller) {
+  /** An email address, without any display name pasted from an email client. */
+  static final Control<String> ADDRESS =
+      Control.text("address")
+          .map(WorkEmailAddress::extract)
+          .check(WorkEmailAddress::isValid, WorkEmailAddress.WRONG.replaceFirst("\\.$", ""));
+
   private static final int MAX_ID_LENGTH = 80;
+  private static final Control<String> NAME =
+      Control.text("name").required("Enter the person's name");
+  private static final Control<String> PERSON =
+      Control.text("who")
+          .required("Enter their sign-in identifier")
+          .check(
+              id -> id.length() <= MAX_ID_LENGTH,
+              "The sign-in identifier must be 80 characters or fewer");
+
+  /**
+   * View model of the form and its preview.
+   *
+   * @param name the name entered, or else the current one
+   * @param address the address entered, or the current one if the field was not sent
+   */
+  public record View(
+      String action,
+      String back,
+      boolean renaming,
+      String currentName,
+      String name,
+      String address) {}
+
+  FormFlow flow() {
+    return FormFlow.of(form -> page("people/name-form.vm", form.data()))
+        .controls(NAME, ADDRESS, PERSON)
+        .check(this::checkNotTaken)
+        .refusalAt("person", PERSON.name())
+        .preview(data -> page("people/name-check.vm", data));
+  }
+
+  /** An empty address removes the current one. */
+  PersonCommand.NamePerson command(FormData data) {
+    String address = data.text(ADDRESS.name());
+    boolean stillHasNone = address.isEmpty() && currentAddress(data).isEmpty();
+    return new PersonCommand.NamePerson(
+        person(data),
+        NAME.get(data),
+        stillHasNone || !sendsAddress(data) ? Optional.empty() : Optional.of(address));
+  }
+
+  PersonId person(FormData data) {
+    return new PersonId(PERSON.get(data));
+  }
+
+  private List<FieldError> checkNotTaken(FormData data) {
+    if (!data.is("adding", "yes") || known(data).isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        FieldError.input(PERSON.name(), "This identifier already belongs to " + currentName(data)));
+  }
+
+  private FormPage page(String template, FormData data) {
+    Optional<PersonId> renamed = known(data).filter(person -> !data.is("adding", "yes"));
+    View page =
+        new View(
+            PeopleUrls.people(caller) + "/name",
+            renamed
+                .map(person -> PeopleUrls.person(caller, person))
+                .orElse(PeopleUrls.people(caller)),
+            renamed.isPresent(),
+            currentName(data),
+            NAME.find(data).orElse(renamed.isPresent() ? currentName(data) : ""),
+            sendsAddress(data) ? data.text(ADDRESS.name()) : currentAddress(data));
+    return new FormPage(template, PeopleUrls.subpage(caller, "Name and email address"), page);
+  }
 
   /** Returns the person, if they are already known to the partnership. */
-  Optional<PersonId> known() {
-    return new AppointmentFormatter(view).person(formData.text(WHO));
+  private Optional<PersonId> known(FormData data) {
+    return PERSON.find(data).flatMap(new AppointmentFormatter(view)::person);
   }
 
-  PersonNamePage page(List<FieldError> errors) {
-    Optional<PersonId> known = known();
-    boolean renaming = known.isPresent() && !formData.is("adding", "yes");
-    String before = known.map(new AppointmentFormatter(view)::name).orElse("");
-    return new PersonNamePage(
-        PeopleUrls.people(caller) + "/name",
-        known
-            .filter(k -> renaming)
-            .map(k -> PeopleUrls.person(caller, k))
-            .orElse(PeopleUrls.people(caller)),
-        renaming,
-        before,
-        formData.text(WHO),
-        formData.text(NAME).isEmpty() && renaming ? before : formData.text(NAME),
-        formData.fields().containsKey(ADDRESS) ? formData.text(ADDRESS) : currentEmail(),
-        FieldError.messageFor(WHO, errors),
-        FieldError.messageFor(NAME, errors),
-        FieldError.messageFor(ADDRESS, errors),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+  private String currentName(FormData data) {
+    return known(data).map(person -> PersonNames.nameOf(view.names(), person)).orElse("");
   }
 
-  /** Returns the person's current email address. */
-  private String currentEmail() {
-    return known().flatMap(view.roster()::address).orElse("");
+  private String currentAddress(FormData data) {
+    return known(data).flatMap(view.roster()::address).orElse("");
   }
 
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>();
-    if (formData.text(NAME).isEmpty()) {
-      errors.add(FieldError.input(NAME, "Enter the person's name"));
-    }
-    if (!formData.text(ADDRESS).isEmpty()
-        && !WorkEmailAddress.isValid(WorkEmailAddress.extract(formData.text(ADDRESS)))) {
-      errors.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
-    }
-    if (formData.text(WHO).isEmpty()) {
-      errors.add(FieldError.input(WHO, "Enter their sign-in identifier"));
-    } else if (formData.text(WHO).length() > MAX_ID_LENGTH) {
-      errors.add(FieldError.input(WHO, "The sign-in identifier must be 80 characters or fewer"));
-    } else if (formData.is("adding", "yes") && known().isPresent()) {
-      errors.add(
-          FieldError.input(
-              WHO,
-              "This identifier already belongs to "
-                  + known().map(new AppointmentFormatter(view)::name).orElse("this person")));
-    }
-    return errors;
-  }
-
-  /** Maps a refusal reason from the engine to the field it concerns. */
-  static FieldError errors(Reason reason) {
-    String field = reason.field().orElse("");
-    return FieldError.of(
-        reason, field.equals("person") ? WHO : List.of(NAME, ADDRESS).contains(field) ? field : "");
-  }
-
-  PersonCommand.NamePerson command() {
-    boolean none = formData.text(ADDRESS).isEmpty() && currentEmail().isEmpty();
-    return new PersonCommand.NamePerson(
-        person(),
-        formData.text(NAME),
-        none || !formData.fields().containsKey(ADDRESS)
-            ? Optional.empty()
-            : Optional.of(formData.text(ADDRESS)));
-  }
-
-  PersonId person() {
-    return new PersonId(formData.text(WHO));
+  private static boolean sendsAddress(FormData data) {
+    return data.fields().containsKey(ADDRESS.name());
   }
 }

@@ -2,9 +2,7 @@ package org.candour.web.people;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
@@ -21,13 +19,7 @@ import org.candour.engine.text.PartnershipEntryFormatter;
  * @param address their work email address; empty if unknown, and for users who cannot appoint
  * @param telephone shown to users who can appoint and to the person themself
  * @param cover a sentence saying who covers for them and when
- * @param reach the URL for changing contact details; empty if the user may not
  * @param invited their invitation, while it is pending
- * @param here the URL for resending or withdrawing it
- * @param appoint the URL for appointing them; empty if the user may not
- * @param rename the URL for renaming them; empty if the user may not
- * @param changeAccount the URL for moving them to a new account; empty outside the business unit
- * @param retention the URL of their retention details; empty outside the business unit
  * @param self whether this is the current user
  * @param left the work left uncovered by an appointment of theirs that has just been ended
  */
@@ -37,17 +29,20 @@ public record PersonPage(
     String address,
     String telephone,
     String cover,
-    String reach,
     List<PendingInvitationRow> invited,
-    String here,
-    String key,
-    String appoint,
-    String rename,
-    String changeAccount,
-    String retention,
+    Actions actions,
     boolean self,
     UncoveredWorkSection left,
     List<Section> sections) {
+  /** The URLs of what can be done about the person. One that the reader cannot use is empty. */
+  public record Actions(
+      String contactDetails,
+      String invitations,
+      String appoint,
+      String rename,
+      String changeAccount,
+      String retention) {}
+
   /** The current, future or past appointments. */
   public record Section(String title, String none, List<Row> rows) {}
 
@@ -63,40 +58,41 @@ public record PersonPage(
     boolean self = caller.user().person().equals(person);
     boolean manages = view.manages();
     AppointmentFormatter formatter = new AppointmentFormatter(view);
-    boolean waits = InvitedPerson.isProvisional(person);
+    boolean isInvitee = InvitedPerson.isProvisional(person);
     ContactDetails details = view.roster().contactDetails(person);
+    boolean editsContactDetails = view.canEditContactDetails(caller, person);
+    Actions actions =
+        new Actions(
+            editsContactDetails && !isInvitee ? PeopleUrls.contactDetails(caller, person) : "",
+            PeopleUrls.people(caller) + "/invited",
+            manages && !self ? PeopleUrls.appoint(caller, person) : "",
+            manages ? PeopleUrls.name(caller, person) : "",
+            view.canChangeAccount(caller, person) ? PeopleUrls.accountChange(caller, person) : "",
+            caller.canErase() ? PeopleUrls.retention(caller, person) : "");
     return new PersonPage(
         formatter.name(person),
-        manages && !waits ? view.roster().accounts().accountOf(person).value() : "",
+        manages && !isInvitee ? view.roster().accounts().accountOf(person).value() : "",
         manages ? view.roster().address(person).orElse("") : "",
-        manages || self ? details.telephone().orElse("") : "",
+        editsContactDetails ? details.telephone().orElse("") : "",
         details
             .cover()
             .filter(coverPeriod -> !coverPeriod.until().isBefore(LondonTime.dayOf(view.now())))
             .map(coverPeriod -> cover(coverPeriod, formatter))
             .orElse(""),
-        (manages || self) && !waits ? PeopleUrls.contactDetails(caller, person) : "",
         manages ? formatter.pendingInvitation(person, caller).stream().toList() : List.of(),
-        PeopleUrls.people(caller) + "/invited",
-        UUID.randomUUID().toString(),
-        manages && !self ? PeopleUrls.appoint(caller, person) : "",
-        manages ? PeopleUrls.name(caller, person) : "",
-        caller.inBusinessUnit() && !waits && !SandboxId.isSandbox(caller.user().partnership())
-            ? PeopleUrls.accountChange(caller, person)
-            : "",
-        caller.inBusinessUnit() ? PeopleUrls.retention(caller, person) : "",
+        actions,
         self,
         left,
         List.of(
             section(
                 "Current roles",
-                waits ? "" : "No current roles.",
+                isInvitee ? "" : "No current roles.",
                 AppointmentFormatter.Time.NOW,
                 person,
                 formatter,
                 caller),
             section(
-                waits ? "Once they accept" : "Future roles",
+                isInvitee ? "Once they accept" : "Future roles",
                 "",
                 AppointmentFormatter.Time.LATER,
                 person,
@@ -136,11 +132,11 @@ public record PersonPage(
       AppointmentFormatter.Time time,
       AppointmentFormatter formatter,
       Caller caller) {
-    boolean may = formatter.view().manages();
+    boolean manages = formatter.view().manages();
     return new Row(
         PeoplePage.span(status, formatter),
         status.ended().map(e -> PartnershipEntryFormatter.endReasonText(e.because())).orElse(""),
-        may && time == AppointmentFormatter.Time.NOW ? PeopleUrls.end(caller, status.id()) : "",
-        may ? PeopleUrls.withdraw(caller, status.sequence()) : "");
+        manages && time == AppointmentFormatter.Time.NOW ? PeopleUrls.end(caller, status.id()) : "",
+        manages ? PeopleUrls.withdraw(caller, status.sequence()) : "");
   }
 }

@@ -19,27 +19,16 @@ import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Parts;
 
 /**
  * View model of every body's seats on a date: holders, deputies and vacancies.
  *
  * @param day the date, formatted
- * @param on the date as entered
  * @param unheld the required posts that agencies have not filled, each with its rule
  */
 public record SeatsPage(
-    List<Link> tabs,
-    String action,
-    String day,
-    Parts on,
-    String onError,
-    List<BodyPart> bodies,
-    List<ReasonView> unheld,
-    ErrorSummary errors) {
+    List<Link> tabs, String action, String day, List<BodyPart> bodies, List<ReasonView> unheld) {
+
   /** The seats of one body. */
   public record BodyPart(String id, String name, int vacant, List<SeatRow> seats) {}
 
@@ -56,21 +45,18 @@ public record SeatsPage(
       List<Link> deputies,
       List<ReasonView> vacancies) {}
 
-  static SeatsPage of(PeopleView view, Caller caller, FormData formData, List<FieldError> errors) {
+  static SeatsPage of(PeopleView view, Caller caller) {
     return new SeatsPage(
         PeopleUrls.tabs(caller, view, "/seats"),
         PeopleUrls.people(caller) + "/seats",
         LondonTime.format(view.on()),
-        Parts.of("on", formData),
-        FieldError.messageFor("on", errors),
         view.framework().bodies().values().stream()
             .map(c -> body(c.body(), view, caller))
             .filter(b -> !b.seats().isEmpty())
             .toList(),
         view.unheld().stream()
             .map(u -> vacancy(u.message(), u.rule().map(ReasonView::of)))
-            .toList(),
-        ErrorSummary.of(errors));
+            .toList());
   }
 
   private static BodyPart body(Body body, PeopleView view, Caller caller) {
@@ -132,10 +118,10 @@ public record SeatsPage(
     return String.join(", ", notes);
   }
 
-  private static List<Link> holders(Predicate<Holding> what, PeopleView view, Caller caller) {
+  private static List<Link> holders(Predicate<Holding> isRole, PeopleView view, Caller caller) {
     AppointmentFormatter formatter = new AppointmentFormatter(view);
     return held(view)
-        .filter(h -> what.test(h.appointment().holding()))
+        .filter(h -> isRole.test(h.appointment().holding()))
         .map(h -> h.appointment().person())
         .distinct()
         .map(

@@ -9,27 +9,23 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleService;
+import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
-import org.candour.domain.form.FieldKind;
-import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Withdraws an appointment entry that was made by mistake. */
@@ -37,7 +33,8 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class WithdrawAppointmentController extends AbstractController {
-  private static final String REASON = "reason";
+  private static final Control<String> REASON =
+      Control.narrative("reason", "The reason").required("Enter what was wrong");
 
   @Inject PeopleService peopleService;
   @Inject AuditTrailService auditTrailService;
@@ -45,69 +42,62 @@ public class WithdrawAppointmentController extends AbstractController {
   @PathParam("place")
   long sequence;
 
+  /**
+   * View model of the confirmation.
+   *
+   * @param endsAppointment whether the entry ends an appointment, which then continues
+   */
+  public record View(
+      String title, String recordedAs, boolean endsAppointment, String action, String back) {}
+
   @GET
   public Response form() {
-    Caller caller = caller();
-    return show(200, caller, FormData.empty(), List.of());
+    return flow(caller()).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData formData) {
+  public Response send(FormData data) {
     Caller caller = caller();
-    String reason = formData.text(REASON);
-    if (reason.isEmpty() || TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
-      String message =
-          reason.isEmpty()
-              ? "Enter what was wrong"
-              : "The reason must be 20,000 characters or fewer";
-      return show(422, caller, formData, List.of(FieldError.input(REASON, message)));
-    }
-    return OutcomePage.of(
-        peopleService.execute(
-            caller.user(),
-            new AppointmentCommand.WithdrawAppointment(sequence, reason),
-            CommandOptionFields.options(formData)),
-        view -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
-        (status, reasons) ->
-            show(
-                status,
-                caller,
-                formData,
-                reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+    return flow(caller)
+        .reloading(() -> flow(caller))
+        .submit(
+            data,
+            options ->
+                peopleService.execute(
+                    user(),
+                    new AppointmentCommand.WithdrawAppointment(sequence, REASON.get(data)),
+                    options),
+            PeopleUrls.people(caller),
+            FlashMessage.TAKEN_BACK);
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
+  private FormFlow flow(Caller caller) {
+    PeopleView view =
+        peopleService.view(user(), Optional.empty()).orElseThrow(NotFoundException::new);
+    return FormFlow.of(form -> page(caller)).controls(REASON).version(view.tag());
+  }
+
+  /** Reading the history is logged, so it is read only when the page is shown. */
+  private FormPage page(Caller caller) {
     PeopleHistory history =
-        auditTrailService
-            .ofPartnership(caller.user())
-            .filter(h -> h.people().manages())
-            .orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
-        "people/withdraw.vm",
-        PeopleUrls.subpage(caller, "Withdraw an entry").failing(!errors.isEmpty()),
-        page(history, caller, formData, errors));
-  }
-
-  private WithdrawAppointmentPage page(
-      PeopleHistory history, Caller caller, FormData formData, List<FieldError> errors) {
+        auditTrailService.ofPartnership(user()).orElseThrow(NotFoundException::new);
+    require(history.people().manages());
     JournalEntry entry =
         history.entries().stream()
-            .filter(e -> e.sequence() == sequence)
-            .filter(e -> e.event() instanceof Appointed || e.event() instanceof AppointmentEnded)
+            .filter(each -> each.sequence() == sequence)
             .findFirst()
             .orElseThrow(NotFoundException::new);
-    return new WithdrawAppointmentPage(
-        history.entryFormatter().title(entry),
-        "Entry " + sequence + ", " + entry.metadata().happened().displayText(),
-        entry.event() instanceof AppointmentEnded,
-        PeopleUrls.withdraw(caller, sequence),
-        PeopleUrls.people(caller),
-        formData.text(REASON),
-        FieldError.messageFor(REASON, errors),
-        history.people().tag(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+    boolean endsAppointment = entry.event() instanceof AppointmentEnded;
+    require(endsAppointment || entry.event() instanceof Appointed);
+    return new FormPage(
+        "people/withdraw.vm",
+        PeopleUrls.subpage(caller, "Withdraw an entry"),
+        new View(
+            history.entryFormatter().title(entry),
+            "Entry " + sequence + ", " + entry.metadata().happened().displayText(),
+            endsAppointment,
+            PeopleUrls.withdraw(caller, sequence),
+            PeopleUrls.people(caller)));
   }
 }

@@ -1,6 +1,10 @@
 package org.candour.web.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.html;
+import static org.candour.web.TestPageRenderer.refused;
+import static org.candour.web.TestPageRenderer.submitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,7 +52,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.people.Roster;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -173,14 +176,6 @@ class PeoplePagesTest {
         "people/" + template + ".vm", PeopleUrls.subpage(caller, "People"), page);
   }
 
-  private static FormData formData(String... pairs) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    for (int i = 0; i < pairs.length; i += 2) {
-      form.putSingle(pairs[i], pairs[i + 1]);
-    }
-    return new FormData(form);
-  }
-
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void list_everybody_with_current_past_and_future_appointments(CasePageFixture scenes) {
@@ -225,7 +220,7 @@ class PeoplePagesTest {
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_every_seat_of_a_day_with_what_is_vacant(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
-    SeatsPage page = SeatsPage.of(view, scenes.caller(), FormData.empty(), List.of());
+    SeatsPage page = SeatsPage.of(view, scenes.caller());
     String html = render("seats", scenes.caller(), page);
     assertTrue(html.contains("Membership on 16 March 2026"), html);
     assertEquals(
@@ -289,7 +284,7 @@ class PeoplePagesTest {
   void ask_for_role_and_dates_then_declarations_then_show_a_preview(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     AppointmentForm empty = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
-    String form = render("appoint-form", scenes.caller(), empty.page(empty.errors()));
+    String form = submitted(empty.roleFlow(), empty.formData());
     assertTrue(form.contains("Enter their role"), form);
     assertTrue(form.contains("Enter the first day"), form);
     for (String post : scenes.framework.posts().keySet()) {
@@ -313,15 +308,15 @@ class PeoplePagesTest {
                   "2026"));
       assertEquals(
           scenes.framework.requiredDeclarations(new HoldsPost(post)).isEmpty(),
-          appointmentForm.validateDeclarations().isEmpty(),
+          appointmentForm.checkDeclarations().isEmpty(),
           post);
       String asks =
-          render(
-              "appoint-declare",
-              scenes.caller(),
-              appointmentForm.page(appointmentForm.validateDeclarations()));
+          html(
+              appointmentForm
+                  .declarationsFlow()
+                  .reject(appointmentForm.formData(), appointmentForm.checkDeclarations()));
       assertTrue(asks.contains("post:" + post), asks);
-      String check = render("appoint-check", scenes.caller(), appointmentForm.page(List.of()));
+      String check = render("appoint-check", scenes.caller(), appointmentForm.preview().view());
       assertTrue(check.contains("1 April 2026"), check);
     }
   }
@@ -332,8 +327,7 @@ class PeoplePagesTest {
     PeopleView view = view(scenes.framework, true);
     var status = view.roster().appointment("a1").orElseThrow();
     EndAppointmentForm form = new EndAppointmentForm(status, view, scenes.caller());
-    assertThat(TestPageRenderer.submitted(form.flow(), FormData.empty()))
-        .contains("Select when", "Select why");
+    assertThat(submitted(form.flow(), FormData.empty())).contains("Select when", "Select why");
     FormData now = formData("when", "now", "because", "left");
     assertEquals(Optional.empty(), form.command(now).until());
     ListRows.WorkRow due =
@@ -342,14 +336,12 @@ class PeoplePagesTest {
     UncoveredWorkSection left =
         UncoveredWorkSection.of(
             new ListRows.LeftVacant(List.of("Nobody is <b>."), List.of(due)), scenes.caller());
-    String check =
-        TestPageRenderer.submitted(form.flow().preview(data -> form.preview(data, left)), now);
+    String check = submitted(form.flow().preview(data -> form.preview(data, left)), now);
     assertTrue(check.contains("Immediately"), check);
     assertTrue(check.contains("Nobody is &lt;b&gt;."), check);
     assertTrue(check.contains("/cases/T-7\">Notify</a>"), check);
     assertFalse(
-        TestPageRenderer.submitted(
-                form.flow().preview(data -> form.preview(data, UncoveredWorkSection.none())), now)
+        submitted(form.flow().preview(data -> form.preview(data, UncoveredWorkSection.none())), now)
             .contains("These will be left vacant"));
     FormData day =
         formData(
@@ -378,36 +370,28 @@ class PeoplePagesTest {
   void add_a_person_once_and_rename_them_after() {
     CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     PeopleView view = view(scenes.framework, true);
-    PersonNameForm twice =
-        new PersonNameForm(
-            view, scenes.caller(), formData("who", "ben", "name", "Ben", "adding", "yes"));
-    assertEquals(
-        "This identifier already belongs to Ben Field", twice.errors().get(0).reason().message());
-    PersonNameForm rename = new PersonNameForm(view, scenes.caller(), formData("who", "ben"));
-    String html = render("name-form", scenes.caller(), rename.page(List.of()));
-    assertTrue(html.contains("Change the name or email address of Ben Field"), html);
-    assertTrue(html.contains("value=\"Ben Field\""), html);
-    PersonNameForm add = new PersonNameForm(view, scenes.caller(), formData());
-    assertTrue(
-        render("name-form", scenes.caller(), add.page(add.errors())).contains("Enter the person"));
-    assertTrue(
-        render("name-check", scenes.caller(), rename.page(List.of())).contains("Previous name"));
-    PersonNameForm reached =
-        new PersonNameForm(
-            view,
-            scenes.caller(),
-            formData("who", "ben", "name", "Ben", "address", "Ben Field, ben@example.org"));
-    assertEquals(
-        "Enter an email address in the correct format, like name@example.org",
-        reached.errors().get(0).reason().message());
-    assertEquals(
-        Optional.of("ben@example.org"),
-        new PersonNameForm(
-                view,
-                scenes.caller(),
-                formData("who", "ben", "name", "Ben", "address", "ben@example.org"))
-            .command()
-            .address());
+    PersonNameForm form = new PersonNameForm(view, scenes.caller());
+    FormData ben = formData("who", "ben", "name", "Ben");
+    assertThat(submitted(form.flow(), ben.with("adding", "yes")))
+        .contains("This identifier already belongs to Ben Field");
+    assertThat(html(form.flow().show(formData("who", "ben"))))
+        .contains("Change the name or email address of Ben Field", "value=\"Ben Field\"");
+    assertThat(submitted(form.flow(), formData())).contains("Enter the person");
+    assertThat(submitted(form.flow(), ben)).contains("Previous name");
+    assertThat(submitted(form.flow(), ben.with("address", "Ben Field, ben@example.org")))
+        .contains("Enter an email address in the correct format, like name@example.org");
+    assertThat(form.command(ben.with("address", "ben@example.org")).address())
+        .contains("ben@example.org");
+  }
+
+  @Test
+  void offer_a_choice_when_several_roles_match() {
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    AppointmentForm form =
+        new AppointmentForm(
+            BEN, view(scenes.framework, true), scenes.caller(), formData("what", "chair"));
+    assertThat(submitted(form.roleFlow(), form.formData()))
+        .contains("href=\"#which\"", "id=\"which-error\"", "id=\"which-2\"", "value=\"chair\"");
   }
 
   @Test
@@ -415,28 +399,23 @@ class PeoplePagesTest {
     CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     PeopleView view = view(scenes.framework, true);
     AppointmentForm form = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
-    FieldError seat = form.errors(Reason.integrity("seat", "It is full."));
+    FieldError seat = form.atControl(Reason.integrity("seat", "It is full."));
     assertEquals("what", seat.control());
-    assertEquals("from", form.errors(Reason.integrity("from", "No version.")).control());
-    assertEquals("", form.errors(Reason.authority("Nobody appoints themself.")).control());
-    assertEquals("who", PersonNameForm.errors(Reason.input("person", "No spaces.")).control());
+    assertEquals("from", form.atControl(Reason.integrity("from", "No version.")).control());
+    assertEquals("", form.atControl(Reason.authority("Nobody appoints themself.")).control());
+    assertThat(
+            refused(
+                new PersonNameForm(view, scenes.caller()).flow(),
+                formData("who", "cy", "name", "Cy", "stage", "send"),
+                Reason.input("person", "No spaces.")))
+        .contains("<a href=\"#who\">No spaces.</a>");
   }
 
   @Test
   void withdraw_an_entry_with_what_was_wrong() {
     CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
-    WithdrawAppointmentPage page =
-        new WithdrawAppointmentPage(
-            "Ben appointed: Post",
-            "Entry 3",
-            false,
-            "/x",
-            "/y",
-            "",
-            "Enter what was wrong",
-            "tag",
-            "key",
-            ErrorSummary.of(List.of(FieldError.input("reason", "Enter what was wrong"))));
+    WithdrawAppointmentController.View page =
+        new WithdrawAppointmentController.View("Ben appointed: Post", "Entry 3", false, "/x", "/y");
     assertTrue(render("withdraw", scenes.caller(), page).contains("treated as never held"));
   }
 
@@ -477,8 +456,10 @@ class PeoplePagesTest {
               new FormData(fields));
         };
 
-    assertEquals(List.of(), startingIn.apply("2099").errors());
-    assertTrue(
-        startingIn.apply("2098").errors().toString().contains("Enter 2 March 2099 or later"));
+    AppointmentForm inTime = startingIn.apply("2099");
+    assertEquals(200, inTime.roleFlow().ifValid(inTime.formData(), inTime::show).getStatus());
+    AppointmentForm early = startingIn.apply("2098");
+    assertThat(submitted(early.roleFlow(), early.formData()))
+        .contains("Enter 2 March 2099 or later");
   }
 }

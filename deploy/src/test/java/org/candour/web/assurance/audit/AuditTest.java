@@ -66,6 +66,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -220,8 +221,7 @@ class AuditTest {
                     AuditSubjectPage.of(
                         view,
                         FIRST,
-                        AuditSubjectPage.prefill(view.audit().subjects().get(0)),
-                        List.of()))
+                        filled(AuditSubjectPage.prefill(view.audit().subjects().get(0)))))
                 .select("#audit-subject-name")
                 .val())
         .isEqualTo("Sam O'Neil");
@@ -232,7 +232,11 @@ class AuditTest {
     String earlier = open(1);
     AuditView view = view(LEAD, earlier);
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    render("questions", view, AuditQuestionsPage.of(view, List.of(), FormData.empty(), List.of()))
+    render(
+            "questions",
+            view,
+            AuditQuestionsPage.of(view, List.of()),
+            filled(AuditQuestionsPage.withStored(view, FormData.empty())))
         .select("form.app-form")
         .forms()
         .get(0)
@@ -320,7 +324,11 @@ class AuditTest {
 
     AuditFormView form = casework.audits().form(SCHOOLS, audit, "education", FIRST).orElseThrow();
     Document page =
-        render("form", form.of(), AuditFormPage.of(form, false, FormData.empty(), List.of()));
+        render(
+            "form",
+            form.of(),
+            AuditFormPage.toAnswer(form),
+            filled(AuditAnswerFields.prefill(form.of().audit(), form::to)));
     assertThat(page.select("#answer-voice").val()).isEqualTo("Seen alone twice.");
     assertThat(page.selectFirst("#answer-voice").previousElementSibling().text())
         .contains("seen and heard");
@@ -386,9 +394,7 @@ class AuditTest {
     assertThat(view.review().step("concerns").orElseThrow().due())
         .extracting(StepDeadline::day)
         .containsExactly(Optional.of(TODAY));
-    assertThat(
-            render("concerns", view, AuditConcernsPage.of(view, FormData.empty(), List.of()))
-                .text())
+    assertThat(render("concerns", view, AuditConcernsPage.of(view, FormView.empty())).text())
         .contains("Not seen for a month.", "What was done");
     assertThat(view(GROUP_MEMBER, audit).audit().concerns()).isEmpty();
     assertThat(refusal(execute(SCHOOLS, audit, answers("education", FIRST, "overall", "Good"))))
@@ -494,11 +500,9 @@ class AuditTest {
         render(
             "form",
             form.of(),
-            AuditFormPage.of(
-                form,
-                false,
-                new FormData(typed),
-                List.of(FieldError.input("answer-impact", "Check it"))));
+            AuditFormPage.toAnswer(form),
+            new FormView(
+                new FormData(typed), List.of(FieldError.input("answer-impact", "Check it")), ""));
     assertThat(page.text()).contains("Write “Subject 1” rather than a name");
     done(
         casework
@@ -616,7 +620,9 @@ class AuditTest {
             render(
                     "moderation",
                     moderated,
-                    AuditFormPage.of(toModerate, true, FormData.empty(), List.of()))
+                    AuditFormPage.toModerate(toModerate),
+                    filled(
+                        AuditAnswerFields.prefill(moderated.audit(), toModerate::moderatedAnswer)))
                 .select("input[checked]")
                 .val())
         .isEqualTo("Partly met");
@@ -633,7 +639,11 @@ class AuditTest {
     assertThat(next.answers().get("training"))
         .isEqualTo(new AuditAnswer("Fully met", "Everyone is trained.", ""));
     assertThat(
-            render("form", next.of(), AuditFormPage.of(next, false, FormData.empty(), List.of()))
+            render(
+                    "form",
+                    next.of(),
+                    AuditFormPage.toAnswer(next),
+                    filled(AuditAnswerFields.prefill(next.of().audit(), next::to)))
                 .text())
         .contains("Last time: Fully met. Moderated: Partly met.");
     assertThat(
@@ -784,7 +794,15 @@ class AuditTest {
     return casework.audits().view(reader, audit).orElseThrow();
   }
 
+  private static FormView filled(FormData data) {
+    return new FormView(data, List.of(), "");
+  }
+
   private static Document render(String template, AuditView view, Object page) {
+    return render(template, view, page, FormView.empty());
+  }
+
+  private static Document render(String template, AuditView view, Object page, FormView form) {
     return Jsoup.parse(
         new TemplateRenderer()
             .render(
@@ -794,6 +812,8 @@ class AuditTest {
                     CaseHeader.subpage(view.caseView(), "Audit"),
                     "view",
                     page,
+                    "form",
+                    form,
                     "csrf",
                     Page.NO_FORM)));
   }

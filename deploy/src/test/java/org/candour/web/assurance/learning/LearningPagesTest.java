@@ -5,6 +5,7 @@ import static org.candour.deploy.demo.LearningFixture.REVIEW;
 import static org.candour.deploy.demo.LearningFixture.user;
 import static org.candour.deploy.publication.PublishingCase.done;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.candour.deploy.demo.LearningFixture;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
@@ -78,20 +80,20 @@ class LearningPagesTest {
         "tab.vm", learning.caseView().caller(), CaseLearningPage.of(learning, path -> path));
   }
 
-  private static LearningForm form(String reference, String name, String item) {
+  private static LearningRoute form(String reference, String name, String item) {
     CaseLearning learning = learning(reference);
-    return new LearningFormFactory(casework.learning(), learning, learning.reviews().get(0), false)
-        .find(name, item)
+    return LearningRoute.find(
+            new LearningTarget(learning, learning.reviews().get(0), name, item),
+            casework.learning(),
+            false)
         .orElseThrow();
   }
 
-  private static String show(String reference, LearningForm form, FormData data) {
-    CaseLearning learning = learning(reference);
-    return render(
-        "form.vm",
-        learning.caseView().caller(),
-        LearningFormPage.of(
-            learning, form, new LearningFormPage.Target("form", "review-1", ""), data, List.of()));
+  private static String show(LearningRoute form, FormData data) {
+    PageModel page = (PageModel) form.flow().show(data).getEntity();
+    Map<String, Object> variables = new HashMap<>(page.variables());
+    variables.put("csrf", Page.NO_FORM);
+    return TEMPLATES.render(page.template(), variables);
   }
 
   @Test
@@ -114,29 +116,29 @@ class LearningPagesTest {
       assertThat(casework.learning().execute(MANAGER, reference, finding, CommandOptions.now()))
           .isInstanceOf(Outcome.Done.class);
     }
-    LearningForm form = form(review, FindingForm.NAME, "");
-    FormData typed = LearningForm.selected("themes", List.of("discharge"));
+    LearningRoute form = form(review, FindingForm.NAME, "");
+    FormData typed = FormData.empty().with("themes", List.of("discharge"));
     typed.fields().putSingle(LearningEvent.FINDING, "Zebras were seen.");
     typed.fields().putSingle("kind", "improve");
 
-    assertThat(show(review, form, form.nextStage(typed).orElseThrow()))
+    assertThat(show(form, form.nextStage().apply(typed).orElseThrow()))
         .containsOnlyOnce("Zebras roamed.")
         .contains("appear 2 more times");
   }
 
   @Test
   void a_new_finding_is_offered_as_repeated_before_it_is_saved() {
-    LearningForm form = form(review, FindingForm.NAME, "");
-    FormData typed = LearningForm.selected("themes", List.of("self-neglect"));
+    LearningRoute form = form(review, FindingForm.NAME, "");
+    FormData typed = FormData.empty().with("themes", List.of("self-neglect"));
     typed.fields().putSingle(LearningEvent.FINDING, "Hoarding was not seen as a risk.");
     typed.fields().putSingle("kind", "improve");
-    assertThat(show(review, form, typed)).contains("Continue").doesNotContain("Refusals of care");
+    assertThat(show(form, typed)).contains("Continue").doesNotContain("Refusals of care");
 
-    FormData next = form.nextStage(typed).orElseThrow();
+    FormData next = form.nextStage().apply(typed).orElseThrow();
 
-    assertThat(show(review, form, next)).contains("Refusals of care", "Save the finding");
-    assertThat(form.nextStage(next)).isEmpty();
-    assertThat(form.command(next))
+    assertThat(show(form, next)).contains("Refusals of care", "Save the finding");
+    assertThat(form.nextStage().apply(next)).isEmpty();
+    assertThat(form.command().apply(next))
         .isEqualTo(
             new LearningCommand.RecordFinding(
                 REVIEW,
@@ -152,16 +154,17 @@ class LearningPagesTest {
   @Test
   void an_unchanged_form_saves_what_was_there() {
     CaseLearning.OfReview before = learning(review).reviews().get(0);
-    for (LearningForm form :
+    for (LearningRoute form :
         List.of(
             form(review, FindingForm.NAME, before.entries().get(0).item().id()),
             form(review, EventForms.ARRANGE, before.shared().get(0).id()))) {
-      assertThat(show(review, form, form.initial())).contains(form.heading());
-      assertThat(form.validate(form.initial())).isEmpty();
+      assertThat(show(form, form.initial())).contains(">Change ");
+      assertThat(form.flow().ifValid(form.initial(), form.flow()::show).getStatus()).isEqualTo(200);
       CaseLearning.OfReview after =
           done(casework
                   .learning()
-                  .execute(MANAGER, review, form.command(form.initial()), CommandOptions.now()))
+                  .execute(
+                      MANAGER, review, form.command().apply(form.initial()), CommandOptions.now()))
               .reviews()
               .get(0);
       assertThat(after.entries().get(0).item()).isEqualTo(before.entries().get(0).item());
@@ -183,11 +186,7 @@ class LearningPagesTest {
             render("shared-list.vm", library.caller(), SharedListPage.of(library.caller(), items)))
         .contains("To do")
         .doesNotContain(review);
-    assertThat(
-            render(
-                "shared.vm",
-                library.caller(),
-                SharedLearningPage.of(items.get(0), FormData.empty(), List.of())))
+    assertThat(render("shared.vm", library.caller(), SharedLearningPage.of(items.get(0))))
         .contains("Name who will attend", "Room 2")
         .doesNotContain(review, "Simon Ledger");
   }
@@ -198,20 +197,21 @@ class LearningPagesTest {
         .contains(
             "7 of 10 replied (70%)",
             "Remind the other 3", "We asked for a joint visit", "Refusals of care");
-    for (LearningForm form :
-        List.of(
-            form(course, CourseForms.FINDINGS, ""),
-            form(course, CourseForms.PARTICIPANTS, ""),
-            form(course, CourseForms.SURVEY, "managers"))) {
-      assertThat(show(course, form, form.initial())).contains(form.heading());
-    }
+    assertThat(show(form(course, CourseForms.FINDINGS, ""), FormData.empty()))
+        .contains(">Link findings</h2>");
+    assertThat(show(form(course, CourseForms.PARTICIPANTS, ""), FormData.empty()))
+        .contains(">Add participants</h2>");
+    assertThat(show(form(course, CourseForms.SURVEY, "managers"), FormData.empty()))
+        .containsPattern("managers[^<]*</h2>");
     String secret =
         done(casework
                 .learning()
                 .execute(
                     MANAGER,
                     course,
-                    form(course, CourseForms.SURVEY, "participants").command(FormData.empty()),
+                    form(course, CourseForms.SURVEY, "participants")
+                        .command()
+                        .apply(FormData.empty()),
                     CommandOptions.now()))
             .links()
             .get(0)
@@ -219,8 +219,12 @@ class LearningPagesTest {
             .value();
 
     String page =
-        SurveyPage.of(casework.surveys().reply("dudley", secret, Map.of()), FormData.empty())
-            .render(TEMPLATES);
+        (String)
+            SurveyPage.render(
+                    casework.surveys().reply("dudley", secret, Map.of()),
+                    FormData.empty(),
+                    TEMPLATES)
+                .getEntity();
 
     assertThat(page)
         .contains(

@@ -6,18 +6,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.audit.UrgentConcern;
 import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.text.FrameworkNames;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 
 /**
@@ -29,12 +27,8 @@ public record AuditConcernsPage(
     AuditUrls urls,
     String caption,
     List<Line> concerns,
-    List<Question.Pick> about,
-    List<Question> questions,
-    String key,
-    ErrorSummary errors) {
-  static final String ABOUT = "about";
-  static final String CONCERN = "concern";
+    List<Option> about,
+    List<Question> questions) {
 
   /** One concern, with the questions about it that the reader can still answer. */
   public record Line(
@@ -46,19 +40,17 @@ public record AuditConcernsPage(
       String action,
       List<Question> questions) {}
 
-  static AuditConcernsPage of(AuditView view, FormData form, List<FieldError> errors) {
-    List<Question.Pick> about = new ArrayList<>();
-    boolean writes = !view.caseView().caller().closed();
+  static AuditConcernsPage of(AuditView view, FormView form) {
+    List<Option> about = new ArrayList<>();
+
     List<AuditView.Party> agencies =
-        view.agencies().stream().filter(agency -> writes && view.answersFor(agency)).toList();
+        view.agencies().stream().filter(view::canRaiseConcern).toList();
     for (AuditView.Party agency : agencies) {
       for (AuditSubject subject : view.audit().topics()) {
         String value = agency.id() + "/" + subject.id();
         about.add(
-            new Question.Pick(
-                value,
-                subject.title() + (agencies.size() > 1 ? " (" + agency.name() + ")" : ""),
-                form.is(ABOUT, value)));
+            new Option(
+                value, subject.title() + (agencies.size() > 1 ? " (" + agency.name() + ")" : "")));
       }
     }
     return new AuditConcernsPage(
@@ -66,16 +58,11 @@ public record AuditConcernsPage(
         view.caseView().title(),
         view.audit().concerns().stream()
             .sorted(Comparator.comparing(concern -> !concern.isOpen()))
-            .map(concern -> line(view, concern, writes, form, errors))
+            .map(concern -> line(view, concern, form))
             .toList(),
         about,
         questions(
-            "",
-            Set.of(AuditFields.CONCERN, AuditFields.SHARED_WITH, AuditFields.SHARED_ON),
-            form,
-            errors),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+            "", Set.of(AuditFields.CONCERN, AuditFields.SHARED_WITH, AuditFields.SHARED_ON), form));
   }
 
   /** Returns the start of the field names of one concern's form. */
@@ -83,20 +70,13 @@ public record AuditConcernsPage(
     return "c" + sequence + "-";
   }
 
-  private static Line line(
-      AuditView view,
-      UrgentConcern concern,
-      boolean writes,
-      FormData form,
-      List<FieldError> errors) {
+  private static Line line(AuditView view, UrgentConcern concern, FormView form) {
+
     Set<String> asked = new HashSet<>();
-    if (writes
-        && concern.sharedWith().isEmpty()
-        && (view.lead()
-            || view.agency(concern.agency()).filter(AuditView.Party::own).isPresent())) {
+    if (view.canRecordSharing(concern)) {
       asked.addAll(Set.of(AuditFields.SHARED_WITH, AuditFields.SHARED_ON));
     }
-    if (writes && concern.isOpen() && view.lead()) {
+    if (view.canFollowUp(concern)) {
       asked.add(AuditFields.ACTION);
     }
     FormattedEntry raised = view.caseView().formatter().of(concern.raised().entry());
@@ -113,17 +93,22 @@ public record AuditConcernsPage(
         concern.sharedWith()
             + concern.sharedOn().map(day -> ", on " + LondonTime.format(day)).orElse(""),
         concern.action(),
-        questions(prefix(concern.sequence()), asked, form, errors));
+        questions(prefix(concern.sequence()), asked, form));
   }
 
-  private static List<Question> questions(
-      String prefix, Set<String> ids, FormData form, List<FieldError> errors) {
+  private static List<Question> questions(String prefix, Set<String> ids, FormView form) {
     return AuditFields.ALL.stream()
         .filter(field -> ids.contains(field.id()))
         .map(
             field -> {
               Question question =
-                  Question.of(prefix + field.id(), field, Optional.empty(), false, form, errors);
+                  Question.of(
+                      prefix + field.id(),
+                      field,
+                      Optional.empty(),
+                      false,
+                      form.data(),
+                      form.errors());
               return field.kind() == FieldKind.NARRATIVE ? question.asRequired() : question;
             })
         .toList();

@@ -10,28 +10,29 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.command.AuditCommand;
-import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.work.home.HomeService;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.AuditQuestion;
-import org.candour.domain.time.EventTime;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.audit.AuditFields;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,15 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/audit")
 @Controller
 @RequestScoped
-public class AuditController extends AbstractAuditController {
+public class AuditController extends AbstractController {
+  private static final String SELECT_SUBJECT = "Select who the concern is about";
+  private static final Control<String> ABOUT =
+      Control.text("about")
+          .check(about -> about.contains("/"), SELECT_SUBJECT)
+          .required(SELECT_SUBJECT);
+
+  @Inject AuditService auditService;
+  @Inject HomeService homeService;
   @Inject MatterService matterService;
 
   @GET
@@ -49,7 +58,7 @@ public class AuditController extends AbstractAuditController {
     AuditView view = open();
     return PageResponses.show(
         view.caseView().isLimited() ? "audit/request.vm" : "audit/audit.vm",
-        frame(view, view.caseView().title() + ": audit", List.of(), done),
+        layout(view, view.caseView().title() + ": audit", done),
         AuditPage.of(view, grade));
   }
 
@@ -65,7 +74,7 @@ public class AuditController extends AbstractAuditController {
             .orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "audit/answers.vm",
-        frame(view, view.caseView().title() + ": answers", List.of(), null),
+        layout(view, view.caseView().title() + ": answers", null),
         AuditAnswersPage.of(view, question));
   }
 
@@ -75,71 +84,54 @@ public class AuditController extends AbstractAuditController {
     AuditView view = openAsLead();
     return view.audit().isSent()
         ? PageResponses.redirectTo(AuditUrls.of(view).base())
-        : showQuestions(200, view, FormData.empty(), List.of(), done);
+        : questionsFlow(view, done).show(AuditQuestionsPage.withStored(view, FormData.empty()));
   }
 
   /** Saves the questions, or copies those of the audit in the {@code from} field. */
   @POST
   @Path("questions")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveQuestions(FormData form) {
+  public Response saveQuestions(FormData sent) {
     AuditView view = openAsLead();
-    List<FieldError> errors = AuditQuestionsPage.validate(view, form);
-    if (!errors.isEmpty()) {
-      return showQuestions(REFUSED, view, form, errors, null);
-    }
-    return execute(
-        view,
-        form.is("do", "copy")
-            ? new AuditCommand.CopyAuditQuestions(form.text("from"))
-            : AuditQuestionsPage.command(view, form),
-        form,
-        form.is("do", "save") ? AuditUrls.of(view).base() : AuditUrls.of(view).questions(),
-        FlashMessage.AUDIT_QUESTIONS,
-        (status, reasons) ->
-            showQuestions(
-                status,
-                view,
-                form,
-                reasons.stream()
-                    .map(
-                        reason ->
-                            FieldError.of(
-                                reason,
-                                reason
-                                    .field()
-                                    .filter(Set.of("grades", "from")::contains)
-                                    .orElse("")))
-                    .toList(),
-                null));
+    AuditUrls urls = AuditUrls.of(view);
+    FormData data = sent.is("do", "copy") ? AuditQuestionsPage.withStored(view, sent) : sent;
+    return questionsFlow(view, null)
+        .submit(
+            data,
+            options -> execute(AuditQuestionsPage.command(view, data), options),
+            data.is("do", "save") ? urls.base() : urls.questions(),
+            FlashMessage.AUDIT_QUESTIONS);
   }
 
-  private Response showQuestions(
-      int status, AuditView view, FormData form, List<FieldError> errors, @Nullable String done) {
-    TenantUser user = view.caseView().caller().user();
-    List<Question.Pick> earlier =
-        matterService.registers(user).stream()
+  private FormFlow questionsFlow(AuditView view, @Nullable String done) {
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "audit/questions.vm",
+                    layout(view, "Audit questions", done),
+                    AuditQuestionsPage.of(view, otherAudits(view))))
+        .controls(AuditQuestionsPage.controls(view));
+  }
+
+  /** Returns the audits of the same scope, whose questions can be copied. */
+  private List<Option> otherAudits(AuditView view) {
+    List<ReviewType> types =
+        matterService.registers(user()).stream()
             .map(MatterService.Summary::type)
             .filter(
                 type ->
                     type.audit()
                         .filter(rules -> rules.scope() == view.audit().rules().scope())
                         .isPresent())
-            .flatMap(type -> matterService.register(user, type.id()).stream())
-            .flatMap(register -> register.matters().stream())
-            .filter(matter -> !matter.reference().equals(reference))
-            .map(
-                matter ->
-                    new Question.Pick(
-                        matter.reference(),
-                        matter.title() + " (" + matter.reference() + ")",
-                        false))
             .toList();
-    return PageResponses.show(
-        status,
-        "audit/questions.vm",
-        frame(view, "Audit questions", errors, done),
-        AuditQuestionsPage.of(view, earlier, form, errors));
+    return types.stream()
+        .flatMap(type -> matterService.register(user(), type.id()).stream())
+        .flatMap(register -> register.matters().stream())
+        .filter(matter -> !matter.reference().equals(reference))
+        .map(
+            matter ->
+                new Option(matter.reference(), matter.title() + " (" + matter.reference() + ")"))
+        .toList();
   }
 
   @GET
@@ -152,58 +144,33 @@ public class AuditController extends AbstractAuditController {
             ? FormData.empty()
             : AuditSubjectPage.prefill(
                 view.audit().topic(subject).orElseThrow(NotFoundException::new));
-    return showSubject(200, view, subject, stored, List.of(), done);
+    return subjectFlow(view, subject, done).show(stored);
   }
 
   @POST
   @Path("subjects/{subject}")
-  public Response saveSubject(@PathParam("subject") String subject, FormData form) {
+  public Response saveSubject(@PathParam("subject") String subject, FormData data) {
     AuditView view = openAsLead();
-    DateInput born = DateInput.read(AuditFields.BORN, form);
-    if (born.errors().isPresent()) {
-      return showSubject(
-          REFUSED,
-          view,
-          subject,
-          form,
-          List.of(FieldError.input(AuditFields.BORN, "The date of birth " + born.errors().get())),
-          null);
-    }
-    boolean removes = form.is("do", "remove");
-    return execute(
-        view,
-        removes
-            ? new AuditCommand.RemoveAuditSubject(subject)
-            : new AuditCommand.RecordAuditSubject(
-                Optional.of(subject).filter(id -> !id.equals(AuditUrls.NEW)),
-                form.text(AuditFields.NAME),
-                born.when().map(EventTime::day),
-                form.text(AuditFields.NUMBER)),
-        form,
-        form.is("do", "another") ? AuditUrls.of(view).newSubject() : AuditUrls.of(view).base(),
-        removes ? FlashMessage.AUDIT_SUBJECT_REMOVED : FlashMessage.AUDIT_SUBJECT,
-        (status, reasons) -> showSubject(status, view, subject, form, onFields("", reasons), null));
+    AuditUrls urls = AuditUrls.of(view);
+    return subjectFlow(view, subject, null)
+        .submit(
+            data,
+            options -> execute(AuditSubjectPage.command(subject, data), options),
+            data.is("do", "another") ? urls.newSubject() : urls.base(),
+            data.is("do", "remove")
+                ? FlashMessage.AUDIT_SUBJECT_REMOVED
+                : FlashMessage.AUDIT_SUBJECT);
   }
 
-  private Response showSubject(
-      int status,
-      AuditView view,
-      String subject,
-      FormData form,
-      List<FieldError> errors,
-      @Nullable String done) {
-    if (!view.audit().rules().hasSubjects()) {
-      throw new NotFoundException();
-    }
-    return PageResponses.show(
-        status,
-        "audit/subject.vm",
-        frame(view, "Subject of the audit", errors, done),
-        AuditSubjectPage.of(view, subject, form, errors));
-  }
-
-  private AuditView openAsLead() {
-    return Optional.of(open()).filter(AuditView::lead).orElseThrow(NotFoundException::new);
+  private FormFlow subjectFlow(AuditView view, String subject, @Nullable String done) {
+    require(view.audit().rules().hasSubjects());
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "audit/subject.vm",
+                    layout(view, "Subject of the audit", done),
+                    AuditSubjectPage.of(view, subject, form)))
+        .controls(AuditSubjectPage.CONTROLS);
   }
 
   /** Shows the concerns, and the form for a new one with {@code about} selected. */
@@ -212,58 +179,90 @@ public class AuditController extends AbstractAuditController {
   public Response concerns(
       @QueryParam("about") @DefaultValue("") String about,
       @QueryParam("done") @Nullable String done) {
-    MultivaluedMap<String, String> selected = new MultivaluedHashMap<>();
-    selected.putSingle(AuditConcernsPage.ABOUT, about);
-    return showConcerns(200, open(), new FormData(selected), List.of(), done);
+    return concernsFlow(open(), "", done).show(FormData.empty().with(ABOUT.name(), about));
   }
 
   /** Raises a concern, or updates the one in the {@code concern} field. */
   @POST
   @Path("concerns")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveConcern(FormData form) {
+  public Response saveConcern(FormData data) {
     AuditView view = open();
-    Optional<Long> sequence =
-        Optional.of(form.text(AuditConcernsPage.CONCERN))
-            .filter(text -> text.matches("[0-9]{1,9}"))
-            .map(Long::valueOf);
-    String prefix = sequence.map(AuditConcernsPage::prefix).orElse("");
-    DateInput shared = DateInput.read(prefix + AuditFields.SHARED_ON, form);
-    String[] about = form.text(AuditConcernsPage.ABOUT).split("/", 2);
-    List<FieldError> errors = new ArrayList<>();
-    if (sequence.isEmpty() && about.length < 2) {
-      errors.add(FieldError.input(AuditConcernsPage.ABOUT, "Select who the concern is about"));
-    }
-    shared
-        .errors()
-        .ifPresent(
-            error ->
-                errors.add(
-                    FieldError.input(prefix + AuditFields.SHARED_ON, "The date shared " + error)));
-    if (!errors.isEmpty()) {
-      return showConcerns(REFUSED, view, form, errors, null);
-    }
-    String with = form.text(prefix + AuditFields.SHARED_WITH);
-    Optional<LocalDate> on = shared.when().map(EventTime::day);
-    return execute(
-        view,
-        sequence.isPresent()
-            ? new AuditCommand.UpdateAuditConcern(
-                sequence.get(), with, on, form.text(prefix + AuditFields.ACTION))
-            : new AuditCommand.RaiseAuditConcern(
-                about[0], about[1], form.text(AuditFields.CONCERN), with, on),
-        form,
-        AuditUrls.of(view).concerns(),
-        sequence.isPresent() ? FlashMessage.RECORDED : FlashMessage.AUDIT_CONCERN,
-        (status, reasons) -> showConcerns(status, view, form, onFields(prefix, reasons), null));
+    String sequence = data.text("concern");
+    return sequence.matches("[0-9]{1,9}")
+        ? updateConcern(view, Long.parseLong(sequence), data)
+        : raiseConcern(view, data);
   }
 
-  private Response showConcerns(
-      int status, AuditView view, FormData form, List<FieldError> errors, @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "audit/concerns.vm",
-        frame(view, "Urgent concerns", errors, done),
-        AuditConcernsPage.of(view, form, errors));
+  private Response raiseConcern(AuditView view, FormData data) {
+    return concernsFlow(view, "", null)
+        .controls(ABOUT, sharedOn(""))
+        .submit(
+            data,
+            options -> execute(newConcern(data), options),
+            AuditUrls.of(view).concerns(),
+            FlashMessage.AUDIT_CONCERN);
+  }
+
+  private static AuditCommand newConcern(FormData data) {
+    String[] agencyAndSubject = ABOUT.get(data).split("/", 2);
+    return new AuditCommand.RaiseAuditConcern(
+        agencyAndSubject[0],
+        agencyAndSubject[1],
+        data.text(AuditFields.CONCERN),
+        data.text(AuditFields.SHARED_WITH),
+        sharedOn("").find(data));
+  }
+
+  private Response updateConcern(AuditView view, long sequence, FormData data) {
+    String prefix = AuditConcernsPage.prefix(sequence);
+    AuditCommand command =
+        new AuditCommand.UpdateAuditConcern(
+            sequence,
+            data.text(prefix + AuditFields.SHARED_WITH),
+            sharedOn(prefix).find(data),
+            data.text(prefix + AuditFields.ACTION));
+    return concernsFlow(view, prefix, null)
+        .controls(sharedOn(prefix))
+        .submit(
+            data,
+            options -> execute(command, options),
+            AuditUrls.of(view).concerns(),
+            FlashMessage.RECORDED);
+  }
+
+  private static Control<LocalDate> sharedOn(String prefix) {
+    return Control.date(prefix + AuditFields.SHARED_ON, "The date shared");
+  }
+
+  /** Starts the flow of the form whose field names have this prefix. */
+  private FormFlow concernsFlow(AuditView view, String prefix, @Nullable String done) {
+    FormFlow flow =
+        FormFlow.of(
+            form ->
+                new FormPage(
+                    "audit/concerns.vm",
+                    layout(view, "Urgent concerns", done),
+                    AuditConcernsPage.of(view, form)));
+    AuditFields.ALL.forEach(field -> flow.refusalAt(field.id(), prefix + field.id()));
+    return flow;
+  }
+
+  private AuditView open() {
+    return auditService.view(user(), reference).orElseThrow(NotFoundException::new);
+  }
+
+  private AuditView openAsLead() {
+    AuditView view = open();
+    require(view.lead());
+    return view;
+  }
+
+  private Outcome<AuditView> execute(AuditCommand command, CommandOptions options) {
+    return auditService.execute(user(), reference, command, options);
+  }
+
+  private Page layout(AuditView view, String title, @Nullable String done) {
+    return AuditLayout.of(view, title, homeService).withBanner(FlashMessage.textFor(done));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web.assurance.audit;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -9,18 +10,19 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
-import java.util.Optional;
 import org.candour.application.assurance.audit.AuditFormView;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.common.command.AuditCommand;
+import org.candour.application.work.home.HomeService;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/audit")
 @Controller
 @RequestScoped
-public class AuditFormController extends AbstractAuditController {
+public class AuditFormController extends AbstractController {
+  @Inject AuditService auditService;
+  @Inject HomeService homeService;
 
   @GET
   @Path("forms/{agency}/{subject}")
@@ -36,7 +40,9 @@ public class AuditFormController extends AbstractAuditController {
       @PathParam("agency") String agency,
       @PathParam("subject") String subject,
       @QueryParam("done") @Nullable String done) {
-    return show(200, open(agency, subject), false, FormData.empty(), List.of(), done);
+    AuditFormView view = open(agency, subject);
+    return answerFlow(view, FlashMessage.textFor(done))
+        .show(AuditAnswerFields.prefill(view.of().audit(), view::to));
   }
 
   /** Sends the form, or saves it and goes where the {@code do} field says. */
@@ -46,39 +52,49 @@ public class AuditFormController extends AbstractAuditController {
   public Response answer(
       @PathParam("agency") String agency, @PathParam("subject") String subject, FormData form) {
     AuditFormView view = open(agency, subject);
-    Audit audit = view.of().audit();
-    List<FieldError> errors = AuditFormPage.validate(audit, form);
-    if (!errors.isEmpty()) {
-      return show(REFUSED, view, false, form, errors, null);
-    }
-    AuditUrls urls = AuditUrls.of(view.of());
     boolean sends = form.is("do", "send");
-    String next =
-        sends
-            ? urls.base()
-            : form.is("do", "concern")
-                ? urls.concerns() + "?about=" + Urls.encode(agency + "/" + subject)
-                : urls.form(agency, subject);
-    return execute(
-        view.of(),
+    AuditCommand command =
         new AuditCommand.AnswerAudit(
             agency,
             subject,
-            AuditFormPage.given(audit, form),
+            AuditAnswerFields.read(view.of().audit(), form),
             form.is("do", "nothing"),
             sends,
-            false),
-        form,
-        next,
-        sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED,
-        (status, reasons) ->
-            show(status, view, false, form, AuditFormPage.errors(audit, reasons), null));
+            false);
+    AuditUrls urls = AuditUrls.of(view.of());
+    String next =
+        switch (form.text("do")) {
+          case "send" -> urls.base();
+          case "concern" -> urls.concerns() + "?about=" + Urls.encode(agency + "/" + subject);
+          default -> urls.form(agency, subject);
+        };
+    return answerFlow(view, "")
+        .submit(
+            form,
+            options -> auditService.execute(user(), reference, command, options),
+            next,
+            sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED);
+  }
+
+  private FormFlow answerFlow(AuditFormView view, String banner) {
+    Audit audit = view.of().audit();
+    String title = "Audit form: " + view.subject().label();
+    return AuditAnswerFields.flow(
+            audit,
+            form ->
+                new FormPage(
+                    "audit/form.vm",
+                    AuditLayout.of(view.of(), title, homeService).withBanner(banner),
+                    AuditFormPage.toAnswer(view)))
+        .check(data -> AuditAnswerFields.contradictions(audit, data));
   }
 
   @GET
   @Path("moderation/{agency}")
   public Response moderation(@PathParam("agency") String agency) {
-    return show(200, openToModerate(agency), true, FormData.empty(), List.of(), null);
+    AuditFormView view = openToModerate(agency);
+    return moderationFlow(view)
+        .show(AuditAnswerFields.prefill(view.of().audit(), view::moderatedAnswer));
   }
 
   @POST
@@ -86,15 +102,24 @@ public class AuditFormController extends AbstractAuditController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response moderate(@PathParam("agency") String agency, FormData form) {
     AuditFormView view = openToModerate(agency);
-    Audit audit = view.of().audit();
-    return execute(
-        view.of(),
-        new AuditCommand.ModerateAudit(agency, AuditFormPage.given(audit, form)),
-        form,
-        AuditUrls.of(view.of()).base(),
-        FlashMessage.AUDIT_MODERATED,
-        (status, reasons) ->
-            show(status, view, true, form, AuditFormPage.errors(audit, reasons), null));
+    AuditCommand command =
+        new AuditCommand.ModerateAudit(agency, AuditAnswerFields.read(view.of().audit(), form));
+    return moderationFlow(view)
+        .submit(
+            form,
+            options -> auditService.execute(user(), reference, command, options),
+            AuditUrls.of(view.of()).base(),
+            FlashMessage.AUDIT_MODERATED);
+  }
+
+  private FormFlow moderationFlow(AuditFormView view) {
+    return AuditAnswerFields.flow(
+        view.of().audit(),
+        form ->
+            new FormPage(
+                "audit/moderation.vm",
+                AuditLayout.of(view.of(), "Moderate a self-assessment", homeService),
+                AuditFormPage.toModerate(view)));
   }
 
   private AuditFormView open(String agency, String subject) {
@@ -104,26 +129,8 @@ public class AuditFormController extends AbstractAuditController {
   }
 
   private AuditFormView openToModerate(String agency) {
-    return Optional.of(open(agency, AuditSubject.SELF))
-        .filter(view -> view.of().moderates(view.agency()))
-        .orElseThrow(NotFoundException::new);
-  }
-
-  private Response show(
-      int status,
-      AuditFormView view,
-      boolean moderating,
-      FormData form,
-      List<FieldError> errors,
-      @Nullable String done) {
-    return PageResponses.show(
-        status,
-        moderating ? "audit/moderation.vm" : "audit/form.vm",
-        frame(
-            view.of(),
-            moderating ? "Moderate a self-assessment" : "Audit form: " + view.subject().label(),
-            errors,
-            done),
-        AuditFormPage.of(view, moderating, form, errors));
+    AuditFormView view = open(agency, AuditSubject.SELF);
+    require(view.of().moderates(view.agency()));
+    return view;
   }
 }

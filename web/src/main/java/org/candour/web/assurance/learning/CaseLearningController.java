@@ -11,12 +11,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningService;
-import org.candour.application.cases.CaseView;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -24,9 +21,8 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +52,8 @@ public class CaseLearningController extends AbstractController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     CaseLearning learning = open();
-    return form(learning)
-        .map(form -> showForm(200, learning, form, form.initial(), List.of()))
+    return route(learning)
+        .map(route -> route.flow().show(route.initial()))
         .orElseGet(() -> tab(learning, FlashMessage.textFor(done)));
   }
 
@@ -65,64 +61,44 @@ public class CaseLearningController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData fields) {
     CaseLearning learning = open();
-    return form(learning)
-        .map(form -> submit(learning, form, fields))
+    return route(learning)
+        .map(route -> submit(route, fields))
         .orElseGet(() -> PageResponses.redirectTo(tabUrl(learning), FlashMessage.FORM_UNAVAILABLE));
   }
 
-  private Response submit(CaseLearning learning, LearningForm form, FormData sent) {
-    List<FieldError> errors =
-        Stream.concat(form.validate(sent).stream(), CommandOptionFields.validate(sent).stream())
-            .toList();
-    if (!errors.isEmpty()) {
-      return showForm(422, learning, form, sent, errors);
-    }
-    Optional<FormData> next = form.nextStage(sent);
-    if (next.isPresent()) {
-      return showForm(200, learning, form, next.get(), List.of());
-    }
-    List<String> controls =
-        form.controls(sent, List.of()).stream().map(LearningFormPage.Control::name).toList();
-    return OutcomePage.of(
-        learningService.execute(
-            learning.caseView().caller().user(),
-            reference,
-            form.command(sent),
-            CommandOptionFields.options(sent)),
-        after ->
-            after.links().isEmpty()
-                ? PageResponses.redirectTo(tabUrl(after), form.done())
-                : tab(after, ""),
-        (status, reasons) ->
-            showForm(
-                status,
-                learning,
-                form,
-                sent,
-                reasons.stream()
-                    .map(
-                        reason ->
-                            FieldError.of(
-                                reason, reason.field().filter(controls::contains).orElse("")))
-                    .toList()));
+  private Response submit(LearningRoute route, FormData data) {
+    FormFlow flow = route.flow().controls(CommandOptionFields.OVERRIDE_REASON);
+    return flow.ifValid(
+        data,
+        () -> route.nextStage().apply(data).map(flow::show).orElseGet(() -> save(route, data)));
+  }
+
+  /** Survey links are shown only once, so they come with the response instead of a redirect. */
+  private Response save(LearningRoute route, FormData data) {
+    return route
+        .flow()
+        .submit(
+            data,
+            options ->
+                learningService.execute(user(), reference, route.command().apply(data), options),
+            after ->
+                after.links().isEmpty()
+                    ? PageResponses.redirectTo(tabUrl(after), route.done())
+                    : tab(after, ""));
   }
 
   private CaseLearning open() {
     return learningService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
-  private Optional<LearningForm> form(CaseLearning learning) {
+  private Optional<LearningRoute> route(CaseLearning learning) {
     return learning
         .review(review)
         .filter(CaseLearning.OfReview::canRecord)
+        .map(found -> new LearningTarget(learning, found, name, item))
         .flatMap(
-            found ->
-                new LearningFormFactory(
-                        learningService,
-                        learning,
-                        found,
-                        email.isEnabled(learning.caseView().caller()))
-                    .find(name, item));
+            target ->
+                LearningRoute.find(target, learningService, email.isEnabled(target.caller())));
   }
 
   private static String tabUrl(CaseLearning learning) {
@@ -134,20 +110,5 @@ public class CaseLearningController extends AbstractController {
         "learning/tab.vm",
         CaseHeader.subpage(learning.caseView(), "Learning").withBanner(banner),
         CaseLearningPage.of(learning, path -> InvitationLinkPage.absoluteUrl(path, request)));
-  }
-
-  private Response showForm(
-      int status,
-      CaseLearning learning,
-      LearningForm form,
-      FormData data,
-      List<FieldError> errors) {
-    CaseView view = learning.caseView();
-    return PageResponses.show(
-        status,
-        "learning/form.vm",
-        CaseHeader.subpage(view, form.heading()).failing(!errors.isEmpty()),
-        LearningFormPage.of(
-            learning, form, new LearningFormPage.Target(name, review, item), data, errors));
   }
 }

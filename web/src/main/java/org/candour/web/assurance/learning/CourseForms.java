@@ -2,117 +2,75 @@ package org.candour.web.assurance.learning;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningItem;
 import org.candour.application.assurance.learning.SurveyResults;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.store.learning.SurveyRepository;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.learning.SurveyAudience;
-import org.candour.domain.learning.Themes;
 import org.candour.domain.rule.Plural;
-import org.candour.web.cases.CommandForm;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.form.CheckboxGroup;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** The forms of a training course. */
-final class CourseForms {
+record CourseForms(LearningTarget target, CaseLearning.CourseView course) {
   static final String FINDINGS = "course-findings";
   static final String PARTICIPANTS = "participants";
   static final String SURVEY = "survey";
   static final String REMOVE_COMMENT = "remove-comment";
 
-  private CourseForms() {}
+  private static final Control<List<String>> TAUGHT = Control.checkboxes("findings");
+  private static final Control<String> ATTENDANCE_LIST = Control.text("list");
 
-  /** Chooses the findings that a course teaches. */
-  record Findings(
-      String review, Themes themes, List<LearningItem> linked, List<LearningItem> offered)
-      implements LearningForm {
-    @Override
-    public String heading() {
-      return "Link findings";
-    }
+  public record FindingsView(LearningTarget target, CheckboxOptions findings) {}
 
-    @Override
-    public List<String> notes() {
-      return offered.isEmpty()
-          ? List.of(
-              "You cannot see any findings yet. Ask the business unit to share them with the partnership.")
-          : List.of();
-    }
+  /** The {@code recipients} are a count, as in "3 people". */
+  public record SurveyView(
+      LearningTarget target, SurveyResults survey, String recipients, boolean emailed) {}
 
-    @Override
-    public FormData initial() {
-      return LearningForm.selected("findings", linked.stream().map(LearningItem::id).toList());
-    }
+  public record CommentView(LearningTarget target, String comment) {}
 
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      return offered.isEmpty()
-          ? List.of()
-          : List.of(
-              LearningFormPage.Control.of(
-                  CheckboxGroup.of(
-                      "findings",
-                      "Which findings does the course teach?",
-                      "They are listed by theme.",
-                      offered.stream()
-                          .map(
-                              item ->
-                                  new Option(
-                                      item.id(),
-                                      (item.themes().isEmpty()
-                                              ? "No theme"
-                                              : String.join("; ", themes.names(item.themes())))
-                                          + ": "
-                                          + item.text()
-                                          + " ("
-                                          + item.day().getYear()
-                                          + ")"))
-                          .sorted(Comparator.comparing(Option::label))
-                          .toList(),
-                      form,
-                      errors)));
-    }
+  /** Chooses the findings that the course teaches. */
+  LearningRoute findings(List<LearningItem> offered) {
+    List<Option> options =
+        offered.stream().map(this::option).sorted(Comparator.comparing(Option::label)).toList();
+    FormPage page =
+        new FormPage(
+            "learning/course-findings.vm",
+            target.layout("Link findings"),
+            new FindingsView(target, new CheckboxOptions(options)));
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page).controls(TAUGHT),
+        FormData.empty()
+            .with(TAUGHT.name(), course.findings().stream().map(LearningItem::id).toList()),
+        data -> new LearningCommand.LinkFindings(review(), data.all(TAUGHT.name())),
+        FlashMessage.RECORDED);
+  }
 
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.LinkFindings(review, form.all("findings"));
-    }
+  private Option option(LearningItem finding) {
+    String themes =
+        finding.themes().isEmpty()
+            ? "No theme"
+            : String.join("; ", target.learning().themes().names(finding.themes()));
+    return new Option(
+        finding.id(), themes + ": " + finding.text() + " (" + finding.day().getYear() + ")");
   }
 
   /** Takes a pasted attendance list. */
-  record Participants(String review) implements LearningForm {
-    private static final Field LIST =
-        CommandForm.field(
-            "list",
-            "Who attended?",
-            "Paste one person on each line: their name, their email address, then their manager’s email address if you have it. You can copy these columns from a spreadsheet.",
-            FieldKind.NARRATIVE);
-
-    @Override
-    public String heading() {
-      return "Add participants";
-    }
-
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      return List.of(LearningFormPage.Control.of(LIST, form, errors));
-    }
-
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.AddParticipants(review, form.verbatim(LIST.id()));
-    }
-
-    @Override
-    public FlashMessage done() {
-      return FlashMessage.PARTICIPANTS_ADDED;
-    }
+  LearningRoute participants() {
+    FormPage page =
+        new FormPage("learning/participants.vm", target.layout("Add participants"), target);
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page).controls(ATTENDANCE_LIST),
+        FormData.empty(),
+        data ->
+            new LearningCommand.AddParticipants(review(), data.verbatim(ATTENDANCE_LIST.name())),
+        FlashMessage.PARTICIPANTS_ADDED);
   }
 
   /**
@@ -120,80 +78,61 @@ final class CourseForms {
    *
    * @param emailed whether links can be emailed, rather than handed to the user
    */
-  record Survey(String review, SurveyResults survey, boolean emailed) implements LearningForm {
-    @Override
-    public String heading() {
-      return survey.sent().isEmpty()
-          ? "Send the survey of " + survey.audience().code()
-          : "Remind " + survey.audience().code() + " who have not replied";
-    }
+  Optional<LearningRoute> survey(boolean emailed) {
+    return course.surveys().stream()
+        .filter(survey -> survey.audience().code().equals(target.item()))
+        .findFirst()
+        .map(survey -> send(survey, emailed));
+  }
 
-    @Override
-    public List<String> notes() {
-      String people = Plural.count(survey.outstanding(), "person", "people");
-      return Stream.concat(
-              Stream.of(
-                  (emailed
-                          ? "We will email "
-                              + people
-                              + " a link that works once, without signing in."
-                          : "Email is not set up, so we will show you a link for "
-                              + Plural.choose(survey.outstanding(), "", "each of ")
-                              + people
-                              + ", to send yourself.")
-                      + " They are asked:"),
-              survey.questions().stream().map(result -> result.question().label()))
-          .toList();
-    }
-
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      return List.of();
-    }
-
-    @Override
-    public String button(FormData form) {
-      return emailed ? "Send" : "Create the links";
-    }
-
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.SendSurvey(review, survey.audience(), !emailed);
-    }
-
-    @Override
-    public FlashMessage done() {
-      return emailed ? FlashMessage.SURVEY_SENT : FlashMessage.REQUEST_REPEATED;
-    }
+  private LearningRoute send(SurveyResults survey, boolean emailed) {
+    String audience = survey.audience().code();
+    String title =
+        survey.sent().isEmpty()
+            ? "Send the survey of " + audience
+            : "Remind " + audience + " who have not replied";
+    FormPage page =
+        new FormPage(
+            "learning/send-survey.vm",
+            target.layout(title),
+            new SurveyView(
+                target, survey, Plural.count(survey.outstanding(), "person", "people"), emailed));
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page),
+        FormData.empty(),
+        data -> new LearningCommand.SendSurvey(review(), survey.audience(), !emailed),
+        emailed ? FlashMessage.SURVEY_SENT : FlashMessage.REQUEST_REPEATED);
   }
 
   /** Asks before a comment is deleted. */
-  record RemoveComment(
-      String review, SurveyAudience audience, SurveyRepository.SurveyAnswer comment)
-      implements LearningForm {
-    @Override
-    public String heading() {
-      return "Remove this comment?";
+  Optional<LearningRoute> removeComment() {
+    for (SurveyResults survey : course.surveys()) {
+      Optional<SurveyRepository.SurveyAnswer> comment =
+          survey.questions().stream()
+              .flatMap(question -> question.comments().stream())
+              .filter(each -> each.id().equals(target.item()))
+              .findFirst();
+      if (comment.isPresent()) {
+        return Optional.of(remove(survey.audience(), comment.get()));
+      }
     }
+    return Optional.empty();
+  }
 
-    @Override
-    public List<String> notes() {
-      return List.of(comment.answer(), "It will be deleted. You cannot undo this.");
-    }
+  private LearningRoute remove(SurveyAudience audience, SurveyRepository.SurveyAnswer comment) {
+    FormPage page =
+        new FormPage(
+            "learning/remove-comment.vm",
+            target.layout("Remove this comment?"),
+            new CommentView(target, comment.answer()));
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page),
+        FormData.empty(),
+        data -> new LearningCommand.RemoveSurveyComment(review(), audience, comment.id()),
+        FlashMessage.RECORDED);
+  }
 
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      return List.of();
-    }
-
-    @Override
-    public String button(FormData form) {
-      return "Remove the comment";
-    }
-
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.RemoveSurveyComment(review, audience, comment.id());
-    }
+  private String review() {
+    return target.review().id();
   }
 }

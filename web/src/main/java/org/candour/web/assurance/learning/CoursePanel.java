@@ -2,11 +2,11 @@ package org.candour.web.assurance.learning;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.assurance.learning.SurveyResults;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.learning.Course;
@@ -59,27 +59,32 @@ public record CoursePanel(
             .toList(),
         course.otherFindings(),
         url.apply(CourseForms.FINDINGS, ""),
-        course.participants().stream()
-            .map(
-                person ->
-                    new Person(
-                        person.name().isEmpty()
-                            ? person.email().isEmpty() ? "Erased" : person.email()
-                            : person.name(),
-                        person.email()
-                            + (person.managerEmail().isEmpty()
-                                ? ". No manager given"
-                                : ". Manager: " + person.managerEmail()),
-                        CaseLearningPage.withdrawUrl(view, person.place())))
-            .toList(),
+        course.participants().stream().map(participant -> person(view, participant)).toList(),
         url.apply(CourseForms.PARTICIPANTS, ""),
-        course.surveys().stream().map(survey -> survey(survey, view.caller(), url)).toList());
+        course.surveys().stream()
+            .map(survey -> survey(survey, learning.canRemoveComments(), url))
+            .toList());
+  }
+
+  private static Person person(CaseView view, Course.Participant person) {
+    String unnamed = person.email().isEmpty() ? "Erased" : person.email();
+    String manager =
+        person.managerEmail().isEmpty() ? "No manager given" : "Manager: " + person.managerEmail();
+    return new Person(
+        person.name().isEmpty() ? unnamed : person.name(),
+        person.email() + ". " + manager,
+        CaseLearningPage.withdrawUrl(view, person.place()));
   }
 
   private static Survey survey(
-      SurveyResults survey, Caller caller, BiFunction<String, String, String> url) {
+      SurveyResults survey, boolean canRemoveComments, BiFunction<String, String, String> url) {
     boolean sent = !survey.sent().isEmpty();
-    String href = url.apply(CourseForms.SURVEY, survey.audience().code());
+    Link send =
+        Link.to(
+            sent ? "Remind the other " + survey.outstanding() : "Send the survey",
+            url.apply(CourseForms.SURVEY, survey.audience().code()));
+    UnaryOperator<String> removalUrl =
+        comment -> canRemoveComments ? url.apply(CourseForms.REMOVE_COMMENT, comment) : "";
     return new Survey(
         "Survey of " + survey.audience().code(),
         sent
@@ -90,55 +95,51 @@ public record CoursePanel(
                 + survey.percent()
                 + "%)"
             : "Not sent yet",
-        (sent
-                ? "Sent on "
-                    + Sentence.and(
-                        survey.sent().stream().distinct().map(LondonTime::format).toList())
-                    + "."
-                    + (survey.withheld()
-                        ? " Results are withheld until "
-                            + Course.MIN_REPLIES
-                            + " people have replied."
-                        : "")
-                : survey.recipients() == 0
-                    ? "Add the email addresses of the " + survey.audience().code() + " first."
-                    : survey.step().due().stream()
-                        .flatMap(due -> due.opens().stream())
-                        .findFirst()
-                        .map(opens -> "It can be sent from " + opens.displayText() + ".")
-                        .orElse(""))
-            + schedule(survey),
-        href.isEmpty() || survey.outstanding() == 0
-            ? List.of()
-            : List.of(
-                Link.to(
-                    sent ? "Remind the other " + survey.outstanding() : "Send the survey", href)),
+        (sent ? sentNote(survey) : unsentNote(survey)) + schedule(survey),
+        send.href().isEmpty() || survey.outstanding() == 0 ? List.of() : List.of(send),
         survey.withheld()
             ? List.of()
             : survey.questions().stream()
-                .map(
-                    result ->
-                        new Result(
-                            result.question().label(),
-                            result.totals().stream()
-                                .map(
-                                    total ->
-                                        new Total(
-                                            total.option().label(),
-                                            total.count(),
-                                            Math.round(100f * total.count() / survey.replies())))
-                                .toList(),
-                            result.comments().stream()
-                                .map(
-                                    comment ->
-                                        Link.to(
-                                            comment.answer(),
-                                            caller.inBusinessUnit()
-                                                ? url.apply(
-                                                    CourseForms.REMOVE_COMMENT, comment.id())
-                                                : ""))
-                                .toList()))
+                .map(answers -> result(answers, survey.replies(), removalUrl))
                 .toList());
+  }
+
+  private static String sentNote(SurveyResults survey) {
+    String sent =
+        "Sent on "
+            + Sentence.and(survey.sent().stream().distinct().map(LondonTime::format).toList())
+            + ".";
+    return survey.withheld()
+        ? sent + " Results are withheld until " + Course.MIN_REPLIES + " people have replied."
+        : sent;
+  }
+
+  private static String unsentNote(SurveyResults survey) {
+    if (survey.recipients() == 0) {
+      return "Add the email addresses of the " + survey.audience().code() + " first.";
+    }
+    return survey.step().due().stream()
+        .flatMap(due -> due.opens().stream())
+        .findFirst()
+        .map(opens -> "It can be sent from " + opens.displayText() + ".")
+        .orElse("");
+  }
+
+  private static Result result(
+      SurveyResults.QuestionResult answers, int replies, UnaryOperator<String> removalUrl) {
+    return new Result(
+        answers.question().label(),
+        answers.totals().stream()
+            .map(
+                total ->
+                    new Total(
+                        total.option().label(),
+                        total.count(),
+                        Math.round(100f * total.count() / replies)))
+            .toList(),
+        answers.comments().stream()
+            .map(comment -> Link.to(comment.answer(), removalUrl.apply(comment.id())))
+            .toList());
   }
 
   private static String schedule(SurveyResults survey) {

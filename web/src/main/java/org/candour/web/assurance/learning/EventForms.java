@@ -1,223 +1,157 @@
 package org.candour.web.assurance.learning;
 
-import java.util.ArrayList;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.common.command.LearningCommand;
-import org.candour.application.common.request.Caller;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.cases.CommandForm;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.form.CheckboxGroup;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormPrefill;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
-/** The forms of a learning event. Each reports with {@code done} whether agencies are emailed. */
-final class EventForms {
+/**
+ * The forms of a learning event.
+ *
+ * @param done says whether agencies are emailed
+ */
+record EventForms(LearningTarget target, FlashMessage done) {
   static final String ARRANGE = "event";
   static final String CANCEL = "cancel-event";
   static final String ATTENDANCE = "attendance";
 
-  private EventForms() {}
+  private static final Control<String> TITLE = Control.text(LearningEvent.TITLE);
+  private static final Control<EventTime> STARTS =
+      Control.dateTime("starts", "The date of the event").required("Enter the date of the event");
+  private static final Control<String> VENUE = Control.text(LearningEvent.VENUE);
+  private static final Control<List<String>> INVITED = Control.checkboxes("agencies");
+  private static final Control<List<String>> ATTENDED = Control.checkboxes("attended");
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("H:mm");
 
-  /**
-   * Arranges an event, or changes one.
-   *
-   * @param involved the agencies to select at first for a new event
-   */
-  record Arrange(
-      Caller caller,
-      String review,
-      Optional<SharedLearning> existing,
-      List<String> involved,
-      FlashMessage done)
-      implements LearningForm {
-    private static final Field TITLE =
-        CommandForm.field(LearningEvent.TITLE, "Title", "", FieldKind.TEXT);
-    private static final Field WHEN =
-        CommandForm.field(
-            "starts", "Date and time", "For example, 14 1 2027 at 10am", FieldKind.MOMENT);
-    private static final Field VENUE =
-        CommandForm.field(LearningEvent.VENUE, "Venue or joining details", "", FieldKind.NARRATIVE);
+  public record DetailsView(LearningTarget target, CheckboxOptions agencies) {}
 
-    @Override
-    public String heading() {
-      return existing.isPresent() ? "Change the learning event" : "Arrange a learning event";
+  public record EventView(
+      LearningTarget target, String title, String day, CheckboxOptions invited) {}
+
+  /** The agencies that the review has involved are selected at first. */
+  LearningRoute arrange() {
+    return details(
+        "Arrange a learning event", FormData.empty().with(INVITED.name(), involvedAgencies()));
+  }
+
+  LearningRoute change(SharedLearning existing) {
+    SharedLearning.Event event = existing.event().orElseThrow();
+    FormData stored =
+        FormData.empty()
+            .with(TITLE.name(), event.title())
+            .with(STARTS.name(), event.startsAt().day())
+            .with(VENUE.name(), event.venue())
+            .with(
+                INVITED.name(),
+                existing.agencies().stream().map(SharedLearning.AgencyStatus::agency).toList());
+    if (event.startsAt() instanceof AtInstant start) {
+      stored =
+          stored.with(
+              STARTS.name() + "-time", TIME.format(start.instant().atZone(LondonTime.LONDON)));
     }
+    return details("Change the learning event", stored);
+  }
 
-    @Override
-    public List<String> notes() {
-      return List.of(
-          "Invited agencies see the title, date and venue, and name who will come. An invitation gives them no access to anything else, so do not name anyone.");
-    }
+  private LearningRoute details(String title, FormData initial) {
+    List<Option> agencies =
+        target.caller().framework().agencies().values().stream()
+            .map(agency -> new Option(agency.id(), agency.name()))
+            .sorted(Comparator.comparing(Option::label))
+            .toList();
+    FormPage page =
+        new FormPage(
+            "learning/event.vm",
+            target.layout(title),
+            new DetailsView(target, new CheckboxOptions(agencies)));
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page).controls(TITLE, STARTS, VENUE, INVITED),
+        initial,
+        this::arrangement,
+        done);
+  }
 
-    @Override
-    public FormData initial() {
-      FormData form =
-          LearningForm.selected(
-              "agencies",
-              existing
-                  .map(
-                      item ->
-                          item.agencies().stream()
-                              .map(SharedLearning.AgencyStatus::agency)
-                              .toList())
-                  .orElse(involved));
-      existing
-          .flatMap(SharedLearning::event)
-          .ifPresent(
-              event -> {
-                form.fields().putSingle(TITLE.id(), event.title());
-                form.fields().putSingle(VENUE.id(), event.venue());
-                form.fields()
-                    .putAll(
-                        FormPrefill.with(
-                                "",
-                                List.of(WHEN),
-                                Map.of(WHEN.id(), new Value.Moment(event.startsAt())))
-                            .fields());
-              });
-      return form;
-    }
+  private LearningCommand arrangement(FormData data) {
+    return new LearningCommand.ArrangeLearningMeeting(
+        target.review().id(),
+        target.event().map(SharedLearning::id),
+        TITLE.find(data).orElse(""),
+        VENUE.find(data).orElse(""),
+        STARTS.get(data),
+        data.all(INVITED.name()),
+        false);
+  }
 
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      List<LearningFormPage.Control> controls =
-          new ArrayList<>(
-              Stream.of(TITLE, WHEN, VENUE)
-                  .map(field -> LearningFormPage.Control.of(field, form, errors))
-                  .toList());
-      controls.add(
-          LearningFormPage.Control.of(
-              CheckboxGroup.of(
-                  "agencies",
-                  "Agencies to invite",
-                  "",
-                  caller.framework().agencies().values().stream()
-                      .map(agency -> new Option(agency.id(), agency.name()))
-                      .sorted(Comparator.comparing(Option::label))
-                      .toList(),
-                  form,
-                  errors)));
-      return controls;
+  private List<String> involvedAgencies() {
+    String review = target.review().id();
+    Set<String> agencies = new LinkedHashSet<>();
+    for (JournalEntry entry : target.learning().caseView().history()) {
+      if (entry.event() instanceof AgencyEvent.AgenciesNamed named
+          && named.review().equals(review)) {
+        agencies.addAll(named.agencies());
+      } else if (entry.event() instanceof AgencyEvent.AgenciesAsked asked
+          && asked.review().equals(review)) {
+        agencies.addAll(asked.agencies());
+      }
     }
-
-    @Override
-    public List<FieldError> validate(FormData form) {
-      return LearningForm.requireDate(WHEN.id(), "date of the event", form);
-    }
-
-    @Override
-    public String button(FormData form) {
-      return existing.isPresent() ? "Save and notify agencies" : "Send invitations";
-    }
-
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.ArrangeLearningMeeting(
-          review,
-          existing.map(SharedLearning::id),
-          form.text(TITLE.id()),
-          form.text(VENUE.id()),
-          DateInput.read(WHEN.id(), form).when().orElseThrow(),
-          form.all("agencies"),
-          false);
-    }
+    return List.copyOf(agencies);
   }
 
   /** Asks before an event is cancelled. */
-  record Cancel(SharedLearning event, FlashMessage done) implements LearningForm {
-    @Override
-    public String heading() {
-      return "Cancel this learning event?";
-    }
-
-    @Override
-    public List<String> notes() {
-      return List.of(
-          event.title() + ", " + LondonTime.format(event.day()) + ".", "You cannot undo this.");
-    }
-
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      return List.of();
-    }
-
-    @Override
-    public String button(FormData form) {
-      return "Cancel the event";
-    }
-
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.CancelLearningMeeting(event.review(), event.id());
-    }
+  LearningRoute cancel(SharedLearning event) {
+    FormPage page =
+        new FormPage(
+            "learning/cancel-event.vm", target.layout("Cancel this learning event?"), view(event));
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page),
+        FormData.empty(),
+        data -> new LearningCommand.CancelLearningMeeting(event.review(), event.id()),
+        done);
   }
 
   /** Records which agencies came. */
-  record Attendance(SharedLearning event, FlashMessage done) implements LearningForm {
-    @Override
-    public String heading() {
-      return "Record attendance";
-    }
+  LearningRoute attendance(SharedLearning event) {
+    FormPage page =
+        new FormPage("learning/attendance.vm", target.layout("Record attendance"), view(event));
+    List<String> recorded =
+        event.agencies().stream()
+            .filter(agency -> event.isAt(SharedLearning.Stage.HELD) && !agency.absent())
+            .map(SharedLearning.AgencyStatus::agency)
+            .toList();
+    return LearningRoute.singleStage(
+        FormFlow.of(form -> page).controls(ATTENDED),
+        FormData.empty().with(ATTENDED.name(), recorded),
+        data ->
+            new LearningCommand.RecordLearningAttendance(
+                event.review(), event.id(), data.all(ATTENDED.name())),
+        done);
+  }
 
-    @Override
-    public List<String> notes() {
-      return List.of(
-          event.title() + ", " + LondonTime.format(event.day()) + ".",
-          "Each agency is then asked to share the learning with its staff. An agency that did not attend is told so.");
-    }
+  private EventView view(SharedLearning event) {
+    return new EventView(
+        target,
+        event.title(),
+        LondonTime.format(event.day()),
+        new CheckboxOptions(event.agencies().stream().map(EventForms::withAttendee).toList()));
+  }
 
-    @Override
-    public FormData initial() {
-      return LearningForm.selected(
-          "attended",
-          event.agencies().stream()
-              .filter(agency -> event.isAt(SharedLearning.Stage.HELD) && !agency.absent())
-              .map(SharedLearning.AgencyStatus::agency)
-              .toList());
-    }
-
-    @Override
-    public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-      return List.of(
-          LearningFormPage.Control.of(
-              CheckboxGroup.of(
-                  "attended",
-                  "Which agencies attended?",
-                  "",
-                  event.agencies().stream()
-                      .map(
-                          agency ->
-                              new Option(
-                                  agency.agency(),
-                                  agency.name()
-                                      + agency
-                                          .attendee()
-                                          .map(
-                                              named ->
-                                                  " (" + named.text(LearningEvent.ATTENDEE) + ")")
-                                          .orElse("")))
-                      .toList(),
-                  form,
-                  errors)));
-    }
-
-    @Override
-    public LearningCommand command(FormData form) {
-      return new LearningCommand.RecordLearningAttendance(
-          event.review(), event.id(), form.all("attended"));
-    }
+  private static Option withAttendee(SharedLearning.AgencyStatus agency) {
+    String attendee =
+        agency.attendee().map(named -> " (" + named.text(LearningEvent.ATTENDEE) + ")").orElse("");
+    return new Option(agency.agency(), agency.name() + attendee);
   }
 }

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.assurance.learning.LearningService;
@@ -20,16 +21,18 @@ import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.learning.AttendeeRole;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** The partnership's Learning pages: findings, bulletins and learning events. */
@@ -37,6 +40,15 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class LearningController extends AbstractController {
+  private static final Control<String> AGENCY = Control.text("agency");
+  private static final Control<String> ATTENDEE = Control.text(LearningEvent.ATTENDEE);
+  private static final Control<AttendeeRole> ROLE =
+      Control.choice(
+          "role", List.of(AttendeeRole.values()), AttendeeRole::name, "Select their role");
+  private static final Control<String> BRIEFED = Control.text(LearningEvent.BRIEFED);
+  private static final Control<LocalDate> BRIEFED_ON =
+      Control.date("on", "The date they were briefed").required("Enter the date they were briefed");
+
   @Inject LearningService learningService;
   @Inject SharingService sharingService;
   @Inject EmailAvailability email;
@@ -74,48 +86,65 @@ public class LearningController extends AbstractController {
   @Path("shared/{learningItem}")
   public Response show(
       @PathParam("learningItem") String id, @QueryParam("done") @Nullable String done) {
-    return page(200, open(id), FormData.empty(), List.of(), FlashMessage.textFor(done));
+    return flow(open(id), FlashMessage.textFor(done)).show();
   }
 
+  /** Reminds agencies, names an attendee or confirms a briefing. */
   @POST
   @Path("shared/{learningItem}")
-  public Response answer(@PathParam("learningItem") String id, FormData form) {
+  public Response answer(@PathParam("learningItem") String id, FormData data) {
     SharedLearning item = open(id);
-    List<FieldError> errors = SharedLearningPage.validate(form);
-    if (!errors.isEmpty()) {
-      return page(422, item, form, errors, "");
+    String url = LearningUrls.shared(item.caller(), id);
+    if (data.is("do", "remind")) {
+      return flow(item, "")
+          .submit(
+              data,
+              options ->
+                  sharingService.execute(
+                      user(), new SharingCommand.RemindAgenciesToShare(id), options),
+              url,
+              email.isEnabled(item.caller())
+                  ? FlashMessage.AGENCIES_REMINDED
+                  : FlashMessage.AGENCIES_NOT_EMAILED);
     }
-    SharingCommand command = SharedLearningPage.command(id, form);
-    FlashMessage reminded =
-        email.isEnabled(item.caller())
-            ? FlashMessage.AGENCIES_REMINDED
-            : FlashMessage.AGENCIES_NOT_EMAILED;
-    return OutcomePage.of(
-        sharingService.execute(user(), command, CommandOptionFields.options(form)),
-        after ->
-            PageResponses.redirectTo(
-                LearningUrls.shared(item.caller(), id),
-                command instanceof SharingCommand.RemindAgenciesToShare
-                    ? reminded
-                    : FlashMessage.INVITATION_ANSWERED),
-        (status, reasons) ->
-            page(status, item, form, reasons.stream().map(SharedLearningPage::error).toList(), ""));
+    List<Control<?>> controls =
+        namesAttendee(data)
+            ? List.of(AGENCY, ATTENDEE, ROLE)
+            : List.of(AGENCY, BRIEFED, BRIEFED_ON);
+    return flow(item, "")
+        .controls(controls)
+        .submit(
+            data,
+            options -> sharingService.execute(user(), reply(id, data), options),
+            url,
+            FlashMessage.INVITATION_ANSWERED);
+  }
+
+  private static boolean namesAttendee(FormData data) {
+    return data.fields().containsKey(ATTENDEE.name());
+  }
+
+  private static SharingCommand reply(String id, FormData data) {
+    String agency = AGENCY.find(data).orElse("");
+    return namesAttendee(data)
+        ? new SharingCommand.NameAttendee(
+            id, agency, ATTENDEE.find(data).orElse(""), ROLE.get(data))
+        : new SharingCommand.ConfirmLearningShared(
+            id, agency, BRIEFED_ON.get(data), BRIEFED.find(data).orElse(""));
   }
 
   private SharedLearning open(String id) {
     return sharingService.view(user(), id).orElseThrow(NotFoundException::new);
   }
 
-  private Response page(
-      int status, SharedLearning item, FormData form, List<FieldError> errors, String banner) {
-    SharedLearningPage page = SharedLearningPage.of(item, form, errors);
-    return PageResponses.show(
-        status,
-        "learning/shared.vm",
-        Page.of(item.caller(), MenuSection.LEARNING, page.heading())
+  /** The page title holds no typed text. */
+  private static FormFlow flow(SharedLearning item, String banner) {
+    String title = item.bulletin().isPresent() ? "Learning bulletin" : "Learning event";
+    Page layout =
+        Page.of(item.caller(), MenuSection.LEARNING, title)
             .withBreadcrumbs(Link.to("Bulletins and events", LearningUrls.shared(item.caller())))
-            .withBanner(banner)
-            .failing(!errors.isEmpty()),
-        page);
+            .withBanner(banner);
+    return FormFlow.of(
+        form -> new FormPage("learning/shared.vm", layout, SharedLearningPage.of(item)));
   }
 }

@@ -12,7 +12,6 @@ import org.candour.domain.learning.Themes;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.CheckboxGroup;
 
 /**
  * View model of a finding or recommendation. Absent texts and URLs are empty.
@@ -87,17 +86,17 @@ public record LearningItemCard(
             && item.actions().isEmpty()
             && item.responses().isEmpty();
     return new LearningItemCard(
-        item.recommendation()
-            ? "Recommendation"
-            : item.goodPractice() ? "Good practice" : "Finding",
-        item.recommendation() ? "purple" : item.goodPractice() ? "green" : "blue",
+        kind(item),
+        colour(item),
         marks,
         source,
         href,
         LondonTime.format(item.day()),
         item.text(),
         item.themes().stream()
-            .map(id -> Link.to(CheckboxGroup.label(themes.get(id)), LearningUrls.theme(caller, id)))
+            .map(
+                id ->
+                    Link.to(CheckboxOptions.label(themes.get(id)), LearningUrls.theme(caller, id)))
             .toList(),
         words.stream().limit(MAX_WORDS).collect(Collectors.joining(", ")),
         repeats,
@@ -128,5 +127,19 @@ public record LearningItemCard(
                     })
             .orElse("grey"),
         action.evidence());
+  }
+
+  private static String kind(LearningItem item) {
+    if (item.recommendation()) {
+      return "Recommendation";
+    }
+    return item.goodPractice() ? "Good practice" : "Finding";
+  }
+
+  private static String colour(LearningItem item) {
+    if (item.recommendation()) {
+      return "purple";
+    }
+    return item.goodPractice() ? "green" : "blue";
   }
 }

@@ -8,7 +8,6 @@ import org.candour.domain.learning.Theme;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CheckboxGroup;
 import org.candour.web.common.form.Question;
 
 /** View model of the partnership's findings and recommendations. */
@@ -42,7 +41,9 @@ public record LibraryPage(
             .map(
                 theme ->
                     new Question.Pick(
-                        theme.id(), CheckboxGroup.label(theme), theme.id().equals(filter.theme())))
+                        theme.id(),
+                        CheckboxOptions.label(theme),
+                        theme.id().equals(filter.theme())))
             .toList(),
         Stream.of(LearningLibrary.Kind.values())
             .map(each -> new Question.Pick(each.code(), each.label(), each.code().equals(kind)))
@@ -66,7 +67,7 @@ public record LibraryPage(
             .map(
                 count ->
                     new ThemeRow(
-                        CheckboxGroup.label(count.theme()),
+                        CheckboxOptions.label(count.theme()),
                         LearningUrls.theme(caller, count.theme().id()),
                         count.findings(),
                         count.recommendations()))

@@ -2,59 +2,56 @@ package org.candour.web.assurance.learning;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.assurance.learning.LearningItem;
+import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.reviews.actions.ActionView;
-import org.candour.domain.learning.Themes;
-import org.candour.web.common.form.CheckboxGroup;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 
 /** Confirms the themes of a recommendation, with earlier learning beside it. */
-record RecommendationThemesForm(
-    Themes themes,
-    String review,
-    LearningItem item,
-    BiFunction<String, List<String>, Optional<EarlierLearning>> search)
-    implements LearningForm {
+record RecommendationThemesForm(LearningTarget target, LearningItem item, LearningService service) {
   static final String NAME = "themes";
+  private static final Control<List<String>> THEMES = Control.checkboxes("themes");
 
-  @Override
-  public String heading() {
-    return "Themes of recommendation " + ActionView.number(item.id());
+  public record View(
+      LearningTarget target, String text, CheckboxOptions themes, List<EarlierPanel> earlier) {}
+
+  static Optional<RecommendationThemesForm> find(LearningTarget target, LearningService service) {
+    return target
+        .entry()
+        .map(CaseLearning.Entry::item)
+        .filter(LearningItem::recommendation)
+        .map(item -> new RecommendationThemesForm(target, item, service));
   }
 
-  @Override
-  public List<String> notes() {
-    return List.of(item.text());
+  LearningRoute route() {
+    return new LearningRoute(
+        FormFlow.of(this::page).controls(THEMES),
+        FormData.empty().with(THEMES.name(), item.themes()),
+        data ->
+            new LearningCommand.ClassifyRecommendation(
+                target.review().id(), item.id(), data.all(THEMES.name())),
+        FlashMessage.RECORDED,
+        data -> data.is("do", "search") ? Optional.of(data) : Optional.empty());
   }
 
-  @Override
-  public FormData initial() {
-    return LearningForm.selected("themes", item.themes());
-  }
-
-  @Override
-  public List<LearningFormPage.Control> controls(FormData form, List<FieldError> errors) {
-    return List.of(
-        LearningFormPage.Control.of(
-            CheckboxGroup.ofThemes(themes, item.themes(), "Select all that apply", form, errors)));
-  }
-
-  @Override
-  public Optional<EarlierLearning> earlier(FormData form) {
-    return search.apply(item.text(), form.all("themes"));
-  }
-
-  @Override
-  public Optional<FormData> nextStage(FormData form) {
-    return Optional.of(form).filter(sent -> sent.is("do", "search"));
-  }
-
-  @Override
-  public LearningCommand command(FormData form) {
-    return new LearningCommand.ClassifyRecommendation(review, item.id(), form.all("themes"));
+  private FormPage page(FormView form) {
+    Optional<EarlierLearning> earlier =
+        target.earlier(service, item.text(), form.data().all(THEMES.name()));
+    return new FormPage(
+        "learning/themes.vm",
+        target.layout("Themes of recommendation " + ActionView.number(item.id())),
+        new View(
+            target,
+            item.text(),
+            CheckboxOptions.ofThemes(target.learning().themes(), item.themes()),
+            earlier.map(target::panel).stream().toList()));
   }
 }

@@ -8,19 +8,36 @@ import org.candour.web.common.Link;
 public record SharedLearningLine(
     String title, String href, String about, String status, String colour) {
   static SharedLearningLine of(SharedLearning item) {
-    boolean awaited = item.agencies().stream().anyMatch(SharedLearning.AgencyStatus::awaited);
-    String status =
-        item.isAt(SharedLearning.Stage.CANCELLED)
-            ? "Cancelled"
-            : item.reference().isPresent()
-                ? progress(item)
-                : item.agencies().isEmpty() ? "" : awaited ? "To do" : "Completed";
     return new SharedLearningLine(
         item.title(),
         LearningUrls.shared(item.caller(), item.id()),
         about(item) + item.reference().map(". From "::concat).orElse(""),
-        status,
-        item.isAt(SharedLearning.Stage.CANCELLED) ? "grey" : awaited ? "blue" : "green");
+        status(item),
+        colour(item));
+  }
+
+  private static String status(SharedLearning item) {
+    if (item.isAt(SharedLearning.Stage.CANCELLED)) {
+      return "Cancelled";
+    }
+    if (item.reference().isPresent()) {
+      return progress(item);
+    }
+    if (item.agencies().isEmpty()) {
+      return "";
+    }
+    return isAwaited(item) ? "To do" : "Completed";
+  }
+
+  private static String colour(SharedLearning item) {
+    if (item.isAt(SharedLearning.Stage.CANCELLED)) {
+      return "grey";
+    }
+    return isAwaited(item) ? "blue" : "green";
+  }
+
+  private static boolean isAwaited(SharedLearning item) {
+    return item.agencies().stream().anyMatch(SharedLearning.AgencyStatus::awaited);
   }
 
   static String about(SharedLearning item) {

@@ -4,44 +4,25 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.function.BiFunction;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.cases.files.FileSize;
-import org.candour.application.common.command.SharingCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.publication.ReleaseRow;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.AttendeeRole;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.cases.CommandForm;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.DateInput;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question;
 
 /**
  * View model of one bulletin or learning event, with the form on which an agency answers. Absent
  * texts are empty.
  *
- * @param heading the page title, which holds no typed text
  * @param progress how many agencies have answered, for a reader of the review
- * @param questions empty if the reader cannot answer
- * @param agencies the agencies that the reader can answer for
  */
 public record SharedLearningPage(
-    String heading,
     String about,
     String title,
     String themes,
@@ -53,136 +34,104 @@ public record SharedLearningPage(
     List<AgencyRow> rows,
     boolean canRemind,
     String action,
-    String formHeading,
-    List<Question.Pick> agencies,
-    List<Question> questions,
-    String key,
-    ErrorSummary errors) {
-  private static final String AGENCY = "agency";
-  private static final Field NAME =
-      CommandForm.field(
-          LearningEvent.ATTENDEE,
-          "Name",
-          "Choose the person best placed to take the learning back to your agency",
-          FieldKind.TEXT);
-  private static final Field ROLE =
-      CommandForm.choice(
-          "role",
-          "Their role",
-          Stream.of(AttendeeRole.values())
-              .map(role -> new Option(role.name(), role.label()))
-              .toList());
-  private static final Field BRIEFED =
-      CommandForm.field(
-          LearningEvent.BRIEFED,
-          "Which staff were briefed, and how?",
-          "For example, all designated safeguarding leads, at their termly meeting",
-          FieldKind.NARRATIVE);
-  private static final Field ON =
-      CommandForm.field("on", "When were they briefed?", "For example, 14 1 2026", FieldKind.DAY);
-
+    Reply reply) {
   /** One agency's answer. */
   public record AgencyRow(String name, List<String> details, String status, String colour) {}
 
-  static SharedLearningPage of(SharedLearning item, FormData form, List<FieldError> errors) {
-    Caller caller = item.caller();
-    String url = LearningUrls.shared(caller, item.id());
-    List<SharedLearning.AgencyStatus> own =
-        item.agencies().stream().filter(SharedLearning.AgencyStatus::canAnswer).toList();
-    boolean planned = item.isAt(SharedLearning.Stage.PLANNED);
-    List<ReleaseRow.PublicFile> files = item.bulletin().map(ReleaseRow::files).orElse(List.of());
-    return new SharedLearningPage(
-        item.bulletin().isPresent() ? "Learning bulletin" : "Learning event",
-        SharedLearningLine.about(item),
-        item.title(),
-        String.join(
-            "; ", item.themes().names(item.bulletin().map(ReleaseRow::themes).orElse(List.of()))),
-        item.isAt(SharedLearning.Stage.CANCELLED)
-            ? "This event has been cancelled."
-            : item.bulletin()
-                .filter(row -> row.edition() > 1)
-                .map(
-                    row ->
-                        "Updated on "
-                            + LondonTime.format(LondonTime.dayOf(row.updated()))
-                            + ". "
-                            + row.editionNote())
-                .orElse(""),
+  /**
+   * What the reader is asked.
+   *
+   * @param agencies those that the reader can answer for; empty if there is no form
+   * @param awaited whether any of them has yet to answer
+   * @param namesAttendee whether it asks who will attend, rather than who was briefed
+   */
+  public record Reply(
+      List<Option> agencies, boolean awaited, boolean namesAttendee, List<Option> roles) {}
+
+  static SharedLearningPage of(SharedLearning item) {
+    String url = LearningUrls.shared(item.caller(), item.id());
+    String text =
         item.bulletin()
             .map(ReleaseRow::summary)
-            .orElseGet(() -> item.event().orElseThrow().venue())
-            .lines()
-            .filter(line -> !line.isBlank())
-            .toList(),
-        IntStream.range(0, files.size())
-            .mapToObj(
-                index ->
-                    Link.to(
-                        files.get(index).label()
-                            + (files.size() > 1 ? " " + (index + 1) : "")
-                            + " ("
-                            + files.get(index).extension().toUpperCase(Locale.ROOT)
-                            + ", "
-                            + FileSize.format(files.get(index).length())
-                            + ")",
-                        url + "/files/" + (index + 1)))
-            .toList(),
-        manage(item),
-        item.reference().isPresent() && !item.isAt(SharedLearning.Stage.CANCELLED)
-            ? SharedLearningLine.progress(item)
-            : "",
-        item.agencies().stream()
-            .sorted(
-                Comparator.comparing((SharedLearning.AgencyStatus agency) -> !agency.awaited())
-                    .thenComparing(SharedLearning.AgencyStatus::name))
-            .map(agency -> row(item, agency))
-            .toList(),
-        item.canManage()
-            && item.agencies().stream().anyMatch(agency -> agency.awaited() && agency.reachable()),
+            .orElseGet(() -> item.event().orElseThrow().venue());
+    List<String> themes =
+        item.themes().names(item.bulletin().map(ReleaseRow::themes).orElse(List.of()));
+    boolean showsProgress =
+        item.reference().isPresent() && !item.isAt(SharedLearning.Stage.CANCELLED);
+    Comparator<SharedLearning.AgencyStatus> awaitedFirst =
+        Comparator.comparing(SharedLearning.AgencyStatus::awaited)
+            .reversed()
+            .thenComparing(SharedLearning.AgencyStatus::name);
+    return new SharedLearningPage(
+        SharedLearningLine.about(item),
+        item.title(),
+        String.join("; ", themes),
+        notice(item),
+        text.lines().filter(line -> !line.isBlank()).toList(),
+        downloads(item, url),
+        item.reference().map(reference -> manage(item, reference)).orElse(List.of()),
+        showsProgress ? SharedLearningLine.progress(item) : "",
+        item.agencies().stream().sorted(awaitedFirst).map(agency -> row(item, agency)).toList(),
+        item.canRemind(),
         url,
-        own.size() > 1
-            ? "Record an agency’s answer"
-            : own.stream().noneMatch(SharedLearning.AgencyStatus::awaited)
-                ? "Change your answer"
-                : planned ? "Name who will attend" : "Confirm that you have briefed your staff",
-        own.stream()
-            .map(
-                agency ->
-                    new Question.Pick(
-                        agency.agency(), agency.name(), form.is(AGENCY, agency.agency())))
-            .sorted(Comparator.comparing(Question.Pick::label))
-            .toList(),
-        own.isEmpty()
-            ? List.of()
-            : (planned ? Stream.of(NAME, ROLE) : Stream.of(BRIEFED, ON))
-                .map(field -> LearningForm.question(field, form, errors))
-                .toList(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        reply(item));
   }
 
-  private static List<Link> manage(SharedLearning item) {
+  private static String notice(SharedLearning item) {
+    if (item.isAt(SharedLearning.Stage.CANCELLED)) {
+      return "This event has been cancelled.";
+    }
+    return item.bulletin()
+        .filter(row -> row.edition() > 1)
+        .map(
+            row ->
+                "Updated on "
+                    + LondonTime.format(LondonTime.dayOf(row.updated()))
+                    + ". "
+                    + row.editionNote())
+        .orElse("");
+  }
+
+  private static List<Link> downloads(SharedLearning item, String url) {
+    List<ReleaseRow.PublicFile> files = item.bulletin().map(ReleaseRow::files).orElse(List.of());
     List<Link> links = new ArrayList<>();
-    item.reference()
-        .ifPresent(
-            reference -> {
-              BiFunction<String, String, Link> form =
-                  (text, name) ->
-                      Link.to(
-                          text,
-                          LearningUrls.form(
-                              item.caller(), reference, item.review(), name, item.id()));
-              links.add(Link.to("Open " + reference, LearningUrls.tab(item.caller(), reference)));
-              if (item.canManage()
-                  && item.event().isPresent()
-                  && !item.isAt(SharedLearning.Stage.CANCELLED)) {
-                links.add(form.apply("Record attendance", EventForms.ATTENDANCE));
-              }
-              if (item.canManage() && item.isAt(SharedLearning.Stage.PLANNED)) {
-                links.add(form.apply("Change the event", EventForms.ARRANGE));
-                links.add(form.apply("Cancel the event", EventForms.CANCEL));
-              }
-            });
+    for (ReleaseRow.PublicFile file : files) {
+      int number = links.size() + 1;
+      String name = files.size() > 1 ? file.label() + " " + number : file.label();
+      String format =
+          file.extension().toUpperCase(Locale.ROOT) + ", " + FileSize.format(file.length());
+      links.add(Link.to(name + " (" + format + ")", url + "/files/" + number));
+    }
+    return links;
+  }
+
+  private static Reply reply(SharedLearning item) {
+    List<SharedLearning.AgencyStatus> own =
+        item.agencies().stream().filter(SharedLearning.AgencyStatus::canAnswer).toList();
+    return new Reply(
+        own.stream()
+            .map(agency -> new Option(agency.agency(), agency.name()))
+            .sorted(Comparator.comparing(Option::label))
+            .toList(),
+        own.stream().anyMatch(SharedLearning.AgencyStatus::awaited),
+        item.isAt(SharedLearning.Stage.PLANNED),
+        Stream.of(AttendeeRole.values())
+            .map(role -> new Option(role.name(), role.label()))
+            .toList());
+  }
+
+  private static List<Link> manage(SharedLearning item, String reference) {
+    UnaryOperator<String> formUrl =
+        name -> LearningUrls.form(item.caller(), reference, item.review(), name, item.id());
+    List<Link> links = new ArrayList<>();
+    links.add(Link.to("Open " + reference, LearningUrls.tab(item.caller(), reference)));
+    if (item.canRecordAttendance()) {
+      links.add(Link.to("Record attendance", formUrl.apply(EventForms.ATTENDANCE)));
+    }
+    if (item.canChangeEvent()) {
+      links.add(Link.to("Change the event", formUrl.apply(EventForms.ARRANGE)));
+      links.add(Link.to("Cancel the event", formUrl.apply(EventForms.CANCEL)));
+    }
     return links;
   }
 
@@ -224,47 +173,5 @@ public record SharedLearningPage(
         details,
         item.isAt(SharedLearning.Stage.PLANNED) ? "Attending" : "Briefed",
         "green");
-  }
-
-  static List<FieldError> validate(FormData form) {
-    if (form.is("do", "remind")) {
-      return List.of();
-    }
-    if (form.fields().containsKey(NAME.id())) {
-      return role(form).isPresent()
-          ? List.of()
-          : List.of(FieldError.input(ROLE.id(), "Select their role"));
-    }
-    return LearningForm.requireDate(ON.id(), "date they were briefed", form);
-  }
-
-  private static Optional<AttendeeRole> role(FormData form) {
-    return Stream.of(AttendeeRole.values())
-        .filter(role -> form.is(ROLE.id(), role.name()))
-        .findFirst();
-  }
-
-  /** Returns the command of a valid form. */
-  static SharingCommand command(String id, FormData form) {
-    if (form.is("do", "remind")) {
-      return new SharingCommand.RemindAgenciesToShare(id);
-    }
-    return form.fields().containsKey(NAME.id())
-        ? new SharingCommand.NameAttendee(
-            id, form.text(AGENCY), form.text(NAME.id()), role(form).orElseThrow())
-        : new SharingCommand.ConfirmLearningShared(
-            id,
-            form.text(AGENCY),
-            DateInput.read(ON.id(), form).when().orElseThrow().day(),
-            form.text(BRIEFED.id()));
-  }
-
-  static FieldError error(Reason reason) {
-    return FieldError.of(
-        reason,
-        reason
-            .field()
-            .filter(Set.of(AGENCY, NAME.id(), BRIEFED.id(), ON.id())::contains)
-            .orElse(""));
   }
 }

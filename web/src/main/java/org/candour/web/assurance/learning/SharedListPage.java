@@ -30,7 +30,7 @@ public record SharedListPage(
         caller.framework().matterTypes().stream()
             .filter(
                 type ->
-                    caller.inBusinessUnit()
+                    caller.canManageCases()
                         && type.steps().stream()
                             .flatMap(step -> PublicationRules.of(step).stream())
                             .anyMatch(PublicationRules::toEveryAgency))

@@ -38,7 +38,7 @@ public class SurveyResource {
   @GET
   @RateLimited(RateLimit.SIGN_IN)
   public Response show() {
-    return respond(SurveyPage.of(surveyService.open(partnership, secret), FormData.empty()));
+    return SurveyPage.render(surveyService.open(partnership, secret), FormData.empty(), templates);
   }
 
   @POST
@@ -46,14 +46,7 @@ public class SurveyResource {
   @RateLimited(RateLimit.SIGN_IN)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response reply(FormData form) {
-    return respond(
-        SurveyPage.of(surveyService.reply(partnership, secret, SurveyPage.answers(form)), form));
-  }
-
-  private Response respond(SurveyPage page) {
-    return Response.status(page.status())
-        .type("text/html;charset=UTF-8")
-        .entity(page.render(templates))
-        .build();
+    return SurveyPage.render(
+        surveyService.reply(partnership, secret, SurveyPage.answers(form)), form, templates);
   }
 }

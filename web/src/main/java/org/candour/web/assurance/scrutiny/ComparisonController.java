@@ -96,7 +96,7 @@ public class ComparisonController extends AbstractController {
     return PageResponses.show(
         "scrutiny/audits.vm",
         WorkspaceUrls.page(WorkspaceUrls.AUDITS, "Audits"),
-        ScrutinyAuditListPage.of(workspaces(), List.of(), today(), List.of()));
+        ScrutinyAuditListPage.of(workspaces(), List.of(), today()));
   }
 
   @GET
@@ -105,7 +105,7 @@ public class ComparisonController extends AbstractController {
     return PageResponses.show(
         "scrutiny/recommendations.vm",
         WorkspaceUrls.page(WorkspaceUrls.RECOMMENDATIONS, "Recommendations"),
-        ScrutinyAuditListPage.of(workspaces(), List.of(), today(), List.of()));
+        ScrutinyAuditListPage.of(workspaces(), List.of(), today()));
   }
 
   @GET

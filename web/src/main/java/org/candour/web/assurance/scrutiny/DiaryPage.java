@@ -45,13 +45,14 @@ public record DiaryPage(List<Link> add, List<Entry> entries) {
   }
 
   private static Entry entry(Caller caller, ScrutinyWorkspace.DiaryEntry entry, LocalDate today) {
+    String planStatus = entry.on().isAfter(today) ? "Planned" : "Not written up";
     return new Entry(
         LondonTime.format(entry.on()),
         caller.framework().name(),
         entry.activity().label(),
         entry.subject(),
         entry.notes(),
-        !entry.planned() ? "" : entry.on().isAfter(today) ? "Planned" : "Not written up",
+        entry.planned() ? planStatus : "",
         WorkspaceUrls.diary(caller) + "?entry=" + entry.place(),
         entry.meeting().map(id -> ScrutinyHomePage.agenda(caller, id)).stream().toList());
   }

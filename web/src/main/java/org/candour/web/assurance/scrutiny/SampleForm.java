@@ -4,150 +4,103 @@ import java.security.SecureRandom;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.common.command.SamplingCommand;
-import org.candour.application.common.request.Caller;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.rule.Reason;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Parts;
-import org.candour.web.common.form.Question.Pick;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 
-/**
- * The form on which a scrutineer specifies a sample.
- *
- * @param isNew whether it has not been submitted yet, so that it shows defaults
- */
-record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean isNew) {
-  static final String FROM = "from";
-  static final String TO = "to";
+/** The form on which a scrutineer specifies a sample. */
+public record SampleForm(Framework framework) {
   static final String CONCEPT = "concept";
-  static final String SIZE = "size";
-  static final String SEED = "seed";
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int DEFAULT_SIZE = 10;
   private static final int MIN_SEED = 10_000_000;
-  private static final int DIGITS = 6;
+  private static final String INVALID_SIZE =
+      "The number of cases must be a whole number from 1 to " + SampleDraw.MOST;
+  private static final String INVALID_SEED =
+      "The seed must be 1 to "
+          + SampleDraw.LONGEST_SEED
+          + " letters (a to z), numbers or hyphens, with no spaces";
 
-  Parts from() {
-    return isNew ? parts(InclusiveDateRange.yearTo(today).from()) : Parts.of(FROM, submitted);
+  private static final Control<LocalDate> FROM =
+      Control.date("from", "The start date").required("Enter the start date");
+  private static final Control<LocalDate> TO =
+      Control.date("to", "The end date").required("Enter the end date");
+  private static final Control<Integer> SIZE =
+      Control.text("size")
+          .required(INVALID_SIZE)
+          .check(text -> text.matches("[0-9]{1,6}"), INVALID_SIZE)
+          .map(Integer::valueOf)
+          .check(size -> size >= 1 && size <= SampleDraw.MOST, INVALID_SIZE);
+  private static final Control<String> SEED =
+      Control.text("seed").required(INVALID_SEED).check(SampleDraw::isSeed, INVALID_SEED);
+
+  /** Returns the last year, with a random seed. */
+  static FormData defaults(LocalDate today) {
+    return FormData.empty()
+        .with(FROM.name(), InclusiveDateRange.yearTo(today).from())
+        .with(TO.name(), today)
+        .with(SIZE.name(), Integer.toString(DEFAULT_SIZE))
+        .with(SEED.name(), Integer.toString(MIN_SEED + RANDOM.nextInt(MIN_SEED * 9)));
   }
 
-  Parts to() {
-    return isNew ? parts(today) : Parts.of(TO, submitted);
+  FormFlow flow(Function<FormView, FormPage> page) {
+    return FormFlow.of(page)
+        .controls(FROM, TO)
+        .check(SampleForm::checkOrder)
+        .controls(concept(), SIZE, SEED);
   }
 
-  private static Parts parts(LocalDate day) {
-    return new Parts(
-        Integer.toString(day.getDayOfMonth()),
-        Integer.toString(day.getMonthValue()),
-        Integer.toString(day.getYear()),
-        "");
+  /** Returns the cases that a valid form asks for. */
+  SamplingFrame frame(FormData data) {
+    return new SamplingFrame(FROM.get(data), TO.get(data), concept().find(data));
   }
 
-  String size() {
-    return isNew ? Integer.toString(DEFAULT_SIZE) : submitted.text(SIZE);
-  }
-
-  /** Returns the submitted seed, or a random one for a new form. */
-  String seed() {
-    return isNew ? Integer.toString(MIN_SEED + RANDOM.nextInt(MIN_SEED * 9)) : submitted.text(SEED);
+  SamplingCommand.DrawSample command(FormData data) {
+    return new SamplingCommand.DrawSample(frame(data), SIZE.get(data), SEED.get(data));
   }
 
   /** Returns the partnership's current kinds of review, plus "any". */
-  List<Pick> kinds() {
-    List<Pick> kinds = new ArrayList<>();
-    kinds.add(new Pick("", "All types of review", submitted.text(CONCEPT).isEmpty()));
+  public List<Option> kinds() {
+    List<Option> kinds = new ArrayList<>();
+    kinds.add(new Option("", "All types of review"));
     concepts()
         .forEach(
-            c ->
-                kinds.add(
-                    new Pick(
-                        c, PartnershipComparisonPage.capitalise(c), submitted.is(CONCEPT, c))));
+            concept ->
+                kinds.add(new Option(concept, PartnershipComparisonPage.capitalise(concept))));
     return kinds;
   }
 
+  public int maxSize() {
+    return SampleDraw.MOST;
+  }
+
   private List<String> concepts() {
-    return caller.framework().caseTypes().stream()
-        .map(ReviewType::concept)
-        .distinct()
-        .sorted()
-        .toList();
+    return framework.caseTypes().stream().map(ReviewType::concept).distinct().sorted().toList();
   }
 
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>();
-    errors(FROM, "The start date", errors);
-    errors(TO, "The end date", errors);
-    if (errors.isEmpty() && day(TO).orElse(today).isBefore(day(FROM).orElse(today))) {
-      errors.add(FieldError.input(TO, "The end date must be the same as or after the start date"));
-    }
-    if (!submitted.text(CONCEPT).isEmpty() && !concepts().contains(submitted.text(CONCEPT))) {
-      errors.add(FieldError.input(CONCEPT, "Select a type of review from the list"));
-    }
-    int size = number();
-    if (size < 1 || size > SampleDraw.MOST) {
-      errors.add(
-          FieldError.input(
-              SIZE, "The number of cases must be a whole number from 1 to " + SampleDraw.MOST));
-    }
-    if (!SampleDraw.isSeed(submitted.text(SEED))) {
-      errors.add(
-          FieldError.input(
-              SEED,
-              "The seed must be 1 to "
-                  + SampleDraw.LONGEST_SEED
-                  + " letters (a to z), numbers or hyphens, with no spaces"));
-    }
-    return errors;
+  private Control<String> concept() {
+    return Control.text(CONCEPT)
+        .check(concepts()::contains, "Select a type of review from the list");
   }
 
-  private void errors(String field, String name, List<FieldError> errors) {
-    DateInput dated = DateInput.read(field, submitted);
-    dated.errors().ifPresent(w -> errors.add(FieldError.input(field, name + " " + w)));
-    if (dated.when().isEmpty() && dated.errors().isEmpty()) {
-      errors.add(FieldError.input(field, "Enter the " + name.substring("The ".length())));
-    }
-  }
-
-  private Optional<LocalDate> day(String field) {
-    return DateInput.read(field, submitted).when().map(w -> w.day());
-  }
-
-  private int number() {
-    return submitted.text(SIZE).matches("[0-9]{1," + DIGITS + "}")
-        ? Integer.parseInt(submitted.text(SIZE))
-        : 0;
-  }
-
-  /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError errors(Reason reason) {
-    return FieldError.of(
-        reason, reason.field().filter(List.of(FROM, TO, CONCEPT, SIZE, SEED)::contains).orElse(""));
-  }
-
-  /** Returns the cases that the form asks for; empty while its dates cannot be read. */
-  Optional<SamplingFrame> frame() {
-    Optional<String> concept = Optional.of(submitted.text(CONCEPT)).filter(concepts()::contains);
-    return isNew
-        ? Optional.of(new SamplingFrame(InclusiveDateRange.yearTo(today).from(), today, concept))
-        : day(FROM).flatMap(from -> day(TO).map(to -> new SamplingFrame(from, to, concept)));
-  }
-
-  /** Builds the command. Call only if the form is valid. */
-  SamplingCommand.DrawSample command() {
-    return new SamplingCommand.DrawSample(
-        new SamplingFrame(
-            day(FROM).orElseThrow(),
-            day(TO).orElseThrow(),
-            Optional.of(submitted.text(CONCEPT)).filter(c -> !c.isEmpty())),
-        number(),
-        submitted.text(SEED));
+  private static List<FieldError> checkOrder(FormData data) {
+    boolean reversed =
+        FROM.find(data).flatMap(from -> TO.find(data).filter(from::isAfter)).isPresent();
+    return reversed
+        ? List.of(
+            FieldError.input(TO.name(), "The end date must be the same as or after the start date"))
+        : List.of();
   }
 }

@@ -8,6 +8,7 @@ import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.assurance.scrutiny.SampleView.Drawn;
 import org.candour.application.assurance.scrutiny.SampleView.Repeated;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.form.AnswerLine;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
@@ -154,10 +155,6 @@ public record SamplePage(
   }
 
   private static String notes(int notes) {
-    return switch (notes) {
-      case 0 -> "No notes";
-      case 1 -> "1 note";
-      default -> notes + " notes";
-    };
+    return notes == 0 ? "No notes" : Plural.count(notes, "note");
   }
 }

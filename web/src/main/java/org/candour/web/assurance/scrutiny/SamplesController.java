@@ -22,10 +22,9 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,23 +41,23 @@ public class SamplesController extends AbstractController {
   @GET
   public Response list() {
     Caller caller = caller();
-    return show(200, form(caller, FormData.empty(), true), List.of());
+    return FormFlow.of(form -> page(caller))
+        .show(SampleForm.defaults(LondonTime.dayOf(clock.instant())));
   }
 
   @POST
   @RateLimited(RateLimit.COMPARISON)
   public Response draw(FormData formData) {
     Caller caller = caller();
-    SampleForm form = form(caller, formData, false);
-    if (!form.errors().isEmpty()) {
-      return show(422, form, form.errors());
-    }
-    return OutcomePage.of(
-        scrutinyService.draw(caller.user(), form.command(), CommandOptionFields.options(formData)),
-        drawn ->
-            PageResponses.redirectTo(
-                ScrutinyUrls.sample(caller, drawn.row().sequence()), FlashMessage.DRAWN),
-        (status, reasons) -> show(status, form, reasons.stream().map(form::errors).toList()));
+    SampleForm sample = new SampleForm(caller.framework());
+    return sample
+        .flow(form -> page(caller))
+        .submit(
+            formData,
+            options -> scrutinyService.draw(user(), sample.command(formData), options),
+            drawn ->
+                PageResponses.redirectTo(
+                    ScrutinyUrls.sample(caller, drawn.row().sequence()), FlashMessage.DRAWN));
   }
 
   /** Shows one sample and the result of redrawing it. */
@@ -81,18 +80,11 @@ public class SamplesController extends AbstractController {
         page);
   }
 
-  private SampleForm form(Caller caller, FormData formData, boolean begun) {
-    return new SampleForm(caller, formData, LondonTime.dayOf(clock.instant()), begun);
-  }
-
-  private Response show(int status, SampleForm form, List<FieldError> errors) {
-    Caller caller = form.caller();
-    List<SampleView.Row> rows =
-        scrutinyService.samples(caller.user()).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
+  private FormPage page(Caller caller) {
+    List<SampleView.Row> rows = scrutinyService.samples(user()).orElseThrow(NotFoundException::new);
+    return new FormPage(
         "scrutiny/samples.vm",
-        ScrutinyUrls.page(caller, "Audit samples").failing(!errors.isEmpty()),
-        SamplesPage.of(rows, form, errors));
+        ScrutinyUrls.page(caller, "Audit samples"),
+        SamplesPage.of(rows, caller));
   }
 }

@@ -2,38 +2,24 @@ package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.Question.Parts;
-import org.candour.web.common.form.Question.Pick;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 
 /**
  * View model of the samples drawn so far, with the form for drawing one.
  *
  * @param canChoose whether the user may draw one
- * @param maxSize the maximum sample size
  * @param withheld a note that some figures are hidden from the user; empty if none are
  */
 public record SamplesPage(
     List<Link> tabs,
     boolean canChoose,
     String action,
-    Parts from,
-    Parts to,
-    List<Pick> kinds,
-    String size,
-    int maxSize,
-    String seed,
-    String key,
-    ErrorSummary errors,
+    SampleForm sampleForm,
     String withheld,
     List<Row> rows) {
   static final String NOT_SHOWN = "Not available to you";
@@ -41,20 +27,12 @@ public record SamplesPage(
   public record Row(
       String href, String title, String when, String by, String population, String seed) {}
 
-  static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> errors) {
-    Caller caller = form.caller();
+  static SamplesPage of(List<SampleView.Row> rows, Caller caller) {
     return new SamplesPage(
         ScrutinyUrls.tabs(caller, ScrutinyUrls.samples(caller)),
         caller.scrutineer(),
         ScrutinyUrls.samples(caller),
-        form.from(),
-        form.to(),
-        form.kinds(),
-        form.size(),
-        SampleDraw.MOST,
-        form.seed(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors),
+        new SampleForm(caller.framework()),
         withheld("these samples", rows),
         rows.stream().map(r -> row(r, caller)).toList());
   }

@@ -10,29 +10,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import org.candour.application.assurance.scrutiny.EligibleCases;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.assurance.scrutiny.Worksheet;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.ComparisonService;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ScrutinyAuditEvent;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -43,11 +35,13 @@ import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -56,251 +50,228 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ScrutinyAuditController extends AbstractController {
+  private static final Control<String> OWN_OPTION = Control.text("option");
+  private static final Control<String> OWN_REASONS = Control.text(ScrutinyAuditEvent.OWN_REASONS);
+  private static final Control<String> CONFLICT = Control.text("reason");
+  private static final Control<String> FINDINGS = Control.text(ScrutinyAuditEvent.FINDINGS);
+  private static final Control<String> CONCLUSIONS = Control.text(ScrutinyAuditEvent.CONCLUSIONS);
 
-  @Inject ScrutinyAuditService scrutinyAuditService;
+  @Inject ScrutinyAuditService audits;
   @Inject PageClock clock;
 
   @GET
   public Response list() {
-    return showList(200, user(), List.of());
+    return FormFlow.of(form -> listPage()).show();
   }
 
   @POST
-  public Response begin(FormData form) {
-    return OutcomePage.of(
-        audits()
-            .begin(
-                user(),
-                new ScrutinyAuditCommand.BeginScrutinyAudit(form.text("type")),
-                options(form)),
-        audit -> PageResponses.redirectTo(url(audit)),
-        (status, reasons) -> showList(status, user(), errors(reasons, field -> "")));
+  public Response begin(FormData data) {
+    return FormFlow.of(form -> listPage())
+        .submit(
+            data,
+            options ->
+                audits.begin(
+                    user(),
+                    new ScrutinyAuditCommand.BeginScrutinyAudit(data.text("type")),
+                    options),
+            audit -> PageResponses.redirectTo(url(audit)));
   }
 
-  private Response showList(int status, TenantUser user, List<FieldError> errors) {
-    ScrutinyWorkspace workspace = audits().workspace(user).orElseThrow(NotFoundException::new);
+  private FormPage listPage() {
+    ScrutinyWorkspace workspace = audits.workspace(user()).orElseThrow(NotFoundException::new);
     Caller caller = workspace.caller();
-    return PageResponses.show(
-        status,
+    List<Link> tabs =
+        caller.maySeeAccessLog()
+            ? ScrutinyUrls.tabs(caller, WorkspaceUrls.audits(caller))
+            : List.of();
+    return new FormPage(
         "scrutiny/audits.vm",
-        WorkspaceUrls.page(caller, "Audits").failing(!errors.isEmpty()),
-        ScrutinyAuditListPage.of(
-            List.of(workspace),
-            caller.maySeeAccessLog()
-                ? ScrutinyUrls.tabs(caller, WorkspaceUrls.audits(caller))
-                : List.of(),
-            today(),
-            errors));
+        WorkspaceUrls.page(caller, "Audits"),
+        ScrutinyAuditListPage.of(List.of(workspace), tabs, today()));
   }
 
   @GET
   @Path("{reference}")
   public Response audit(@QueryParam("done") @Nullable String done) {
-    ScrutinyAuditView audit = audits().view(user(), reference).orElseThrow(NotFoundException::new);
-    MultivaluedMap<String, String> defaults = new MultivaluedHashMap<>();
-    ComparisonService.concepts(List.of(audit.caller().framework())).stream()
-        .limit(1)
-        .forEach(concept -> defaults.putSingle(SampleForm.CONCEPT, concept));
-    return showAudit(
-        200,
-        audit,
-        new SampleForm(audit.caller(), new FormData(defaults), today(), true),
-        List.of(),
-        done);
+    ScrutinyAuditView audit = openAudit();
+    String concept =
+        ComparisonService.concepts(List.of(audit.caller().framework())).stream()
+            .findFirst()
+            .orElse("");
+    return sampleFlow(audit, FlashMessage.textFor(done))
+        .show(SampleForm.defaults(today()).with(SampleForm.CONCEPT, concept));
   }
 
+  /** Draws the sample, or only counts the eligible cases. */
   @POST
   @Path("{reference}")
   @RateLimited(RateLimit.COMPARISON)
   public Response sample(FormData data) {
-    ScrutinyAuditView audit = audits().view(user(), reference).orElseThrow(NotFoundException::new);
-    SampleForm form = new SampleForm(audit.caller(), data, today(), false);
-    if (!form.errors().isEmpty()) {
-      return showAudit(422, audit, form, form.errors(), null);
-    }
+    ScrutinyAuditView audit = openAudit();
+    FormFlow flow = sampleFlow(audit, "");
     if (data.is("do", "count")) {
-      return showAudit(200, audit, form, List.of(), null);
+      return flow.ifValid(data, () -> flow.show(data));
     }
-    SamplingCommand.DrawSample draw = form.command();
-    return OutcomePage.of(
-        audits()
-            .execute(
-                user(),
-                reference,
-                new ScrutinyAuditCommand.TakeScrutinySample(
-                    draw.frame(), draw.size(), draw.seed(), data.is("blind", "yes")),
-                options(data)),
+    return flow.submit(
+        data,
+        options -> audits.execute(user(), reference, sampleCommand(audit, data), options),
         drawn ->
             drawn.canSample()
                 ? PageResponses.redirectTo(url(drawn))
-                : PageResponses.redirectTo(url(drawn), FlashMessage.DRAWN),
-        (status, reasons) ->
-            showAudit(status, audit, form, reasons.stream().map(form::errors).toList(), null));
+                : PageResponses.redirectTo(url(drawn), FlashMessage.DRAWN));
   }
 
-  private Response showAudit(
-      int status,
-      ScrutinyAuditView audit,
-      SampleForm form,
-      List<FieldError> errors,
-      @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "scrutiny/audit.vm",
-        WorkspaceUrls.page(audit.caller(), title(audit))
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        ScrutinyAuditPage.of(
-            audit,
-            form,
-            form.frame()
-                .filter(frame -> audit.canSample() && errors.isEmpty())
-                .flatMap(
-                    frame -> audits().eligible(audit.caller().user(), audit.reference(), frame))
-                .map(EligibleCases::displayText)
-                .orElse(""),
-            errors));
+  private static ScrutinyAuditCommand sampleCommand(ScrutinyAuditView audit, FormData data) {
+    SamplingCommand.DrawSample draw = new SampleForm(audit.caller().framework()).command(data);
+    return new ScrutinyAuditCommand.TakeScrutinySample(
+        draw.frame(), draw.size(), draw.seed(), data.is("blind", "yes"));
+  }
+
+  private FormFlow sampleFlow(ScrutinyAuditView audit, String banner) {
+    SampleForm sample = new SampleForm(audit.caller().framework());
+    Page layout = WorkspaceUrls.page(audit.caller(), title(audit)).withBanner(banner);
+    return sample.flow(
+        form ->
+            new FormPage(
+                "scrutiny/audit.vm",
+                layout,
+                ScrutinyAuditPage.of(audit, sample, eligible(audit, sample, form))));
+  }
+
+  private String eligible(ScrutinyAuditView audit, SampleForm sample, FormView form) {
+    if (!audit.canSample() || !form.errors().isEmpty()) {
+      return "";
+    }
+    return audits
+        .eligible(user(), audit.reference(), sample.frame(form.data()))
+        .map(EligibleCases::displayText)
+        .orElse("");
   }
 
   @GET
   @Path("{reference}/worksheets/{place: \\d{1,9}}")
   public Response worksheet(
       @PathParam("place") int position, @QueryParam("done") @Nullable String done) {
-    Worksheet sheet =
-        audits().worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
-    return showWorksheet(
-        200,
-        sheet,
-        FormPrefill.with(FormAnswers.ANSWER, WorksheetPage.fields(sheet), sheet.answers()),
-        List.of(),
-        done);
+    Worksheet sheet = openWorksheet(position);
+    return worksheetFlow(sheet, FlashMessage.textFor(done)).show(saved(sheet));
   }
 
   /** Saves the worksheet, ends its blind stage or leaves the case out, according to {@code do}. */
   @POST
   @Path("{reference}/worksheets/{place: \\d{1,9}}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveWorksheet(@PathParam("place") int position, FormData form) {
-    Worksheet sheet =
-        audits().worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
-    FormAnswers answers = FormAnswers.read(FormAnswers.ANSWER, WorksheetPage.fields(sheet), form);
-    if (!answers.errors().isEmpty()) {
-      return showWorksheet(422, sheet, form, answers.errors(), null);
-    }
+  public Response saveWorksheet(@PathParam("place") int position, FormData sent) {
+    Worksheet sheet = openWorksheet(position);
+    FormAnswers answers = FormAnswers.read(FormAnswers.ANSWER, WorksheetPage.fields(sheet), sent);
     ScrutinyAuditCommand command =
-        switch (form.text("do")) {
+        switch (sent.text("do")) {
           case "save" -> new ScrutinyAuditCommand.SaveWorksheet(position, answers.values());
           case "decide" ->
               new ScrutinyAuditCommand.RecordOwnDecision(
                   position,
-                  Optional.of(form.text("option")),
-                  form.text(ScrutinyAuditEvent.OWN_REASONS));
+                  Optional.of(sent.text(OWN_OPTION.name())),
+                  OWN_REASONS.find(sent).orElse(""));
           case "reveal" ->
               new ScrutinyAuditCommand.RecordOwnDecision(position, Optional.empty(), "");
-          case "conflict" -> new ScrutinyAuditCommand.LeaveOutCase(position, form.text("reason"));
+          case "conflict" ->
+              new ScrutinyAuditCommand.LeaveOutCase(position, CONFLICT.find(sent).orElse(""));
           default -> throw new BadRequestException();
         };
-    return OutcomePage.of(
-        audits().execute(user(), reference, command, options(form)),
-        audit ->
-            command instanceof ScrutinyAuditCommand.RecordOwnDecision
-                ? PageResponses.redirectTo(
-                    url(audit) + "/worksheets/" + position, FlashMessage.OUTCOME_REVEALED)
-                : PageResponses.redirectTo(url(audit), FlashMessage.RECORDED),
-        (status, reasons) ->
-            showWorksheet(
-                status,
-                sheet,
-                form.is("do", "conflict") ? withSaved(sheet, form) : form,
-                errors(
-                    reasons,
-                    field ->
-                        Set.of("option", "reason", ScrutinyAuditEvent.OWN_REASONS).contains(field)
-                            ? field
-                            : ""),
-                null));
+    boolean reveals = command instanceof ScrutinyAuditCommand.RecordOwnDecision;
+    return worksheetFlow(sheet, "")
+        .check(data -> answers.errors())
+        .submit(
+            sent.is("do", "conflict") ? withSaved(sheet, sent) : sent,
+            options -> audits.execute(user(), reference, command, options),
+            url(sheet.audit()) + (reveals ? "/worksheets/" + position : ""),
+            reveals ? FlashMessage.OUTCOME_REVEALED : FlashMessage.RECORDED);
+  }
+
+  private static FormData saved(Worksheet sheet) {
+    return FormPrefill.with(FormAnswers.ANSWER, WorksheetPage.fields(sheet), sheet.answers());
   }
 
   /** The conflict form does not send the worksheet's answers, which are still to be shown. */
-  private static FormData withSaved(Worksheet sheet, FormData form) {
-    FormData saved =
-        FormPrefill.with(FormAnswers.ANSWER, WorksheetPage.fields(sheet), sheet.answers());
-    saved.fields().putSingle("reason", form.text("reason"));
-    return saved;
+  private static FormData withSaved(Worksheet sheet, FormData sent) {
+    FormData data = saved(sheet);
+    data.fields().putAll(sent.fields());
+    return data;
   }
 
-  private Response showWorksheet(
-      int status, Worksheet sheet, FormData form, List<FieldError> errors, @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "scrutiny/worksheet.vm",
-        below(sheet.audit(), "Worksheet for " + sheet.reference())
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        WorksheetPage.of(sheet, form, errors));
+  private static FormFlow worksheetFlow(Worksheet sheet, String banner) {
+    Page layout = below(sheet.audit(), "Worksheet for " + sheet.reference()).withBanner(banner);
+    return FormFlow.of(
+            form -> new FormPage("scrutiny/worksheet.vm", layout, WorksheetPage.of(sheet, form)))
+        .controls(OWN_OPTION, OWN_REASONS, CONFLICT);
   }
 
   @GET
   @Path("{reference}/report")
   public Response report(
       @QueryParam("edit") boolean edit, @QueryParam("done") @Nullable String done) {
-    ScrutinyReport report = audits().report(user(), reference).orElseThrow(NotFoundException::new);
-    return showReport(
-        200,
-        ScrutinyReportPage.of(report, ScrutinyReportPage.saved(report.audit()), edit, List.of()),
-        done);
+    ScrutinyReport report = openReport();
+    return FormFlow.of(form -> reportPage(report, form, edit, FlashMessage.textFor(done)))
+        .show(report.audit().work().map(ScrutinyReportPage::saved).orElseGet(FormData::empty));
   }
 
   /** Saves or submits the draft, according to {@code do}. */
   @POST
   @Path("{reference}/report")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveReport(FormData form) {
+  public Response saveReport(FormData data) {
     long revision =
-        form.text("revision").matches("[0-9]{1,9}") ? Long.parseLong(form.text("revision")) : -1;
-    boolean submit = form.is("do", "submit");
-    ScrutinyAuditCommand command =
-        submit
-            ? new ScrutinyAuditCommand.SubmitScrutinyReport(revision, false)
-            : new ScrutinyAuditCommand.SaveScrutinyReport(
-                form.text(ScrutinyAuditEvent.FINDINGS),
-                form.text(ScrutinyAuditEvent.CONCLUSIONS),
-                ScrutinyReportPage.recommendationFields(
-                        form.after(ScrutinyAuditEvent.RECOMMENDATION).size())
-                    .stream()
-                    .map(form::text)
-                    .toList(),
-                revision);
-    return OutcomePage.of(
-        audits().execute(user(), reference, command, options(form)),
-        audit ->
-            PageResponses.redirectTo(
-                url(audit) + "/report",
-                submit ? FlashMessage.AUDIT_SUBMITTED : FlashMessage.AUDIT_DRAFT_SAVED),
-        (status, reasons) ->
-            showReport(
-                status,
-                ScrutinyReportPage.of(
-                    audits().report(user(), reference).orElseThrow(NotFoundException::new),
-                    form,
-                    !submit,
-                    errors(
-                        reasons,
-                        field ->
-                            form.fields().containsKey(field) && !field.equals("revision")
-                                ? field
-                                : "")),
-                null));
+        data.text("revision").matches("[0-9]{1,9}") ? Long.parseLong(data.text("revision")) : -1;
+    return data.is("do", "submit") ? submitReport(data, revision) : saveDraft(data, revision);
   }
 
-  private Response showReport(int status, ScrutinyReportPage page, @Nullable String done) {
-    return PageResponses.show(
-        status,
+  private Response submitReport(FormData data, long revision) {
+    ScrutinyAuditCommand command = new ScrutinyAuditCommand.SubmitScrutinyReport(revision, false);
+    return FormFlow.of(form -> reportPage(openReport(), form, false, ""))
+        .submit(
+            data,
+            options -> audits.execute(user(), reference, command, options),
+            audit ->
+                PageResponses.redirectTo(url(audit) + "/report", FlashMessage.AUDIT_SUBMITTED));
+  }
+
+  private Response saveDraft(FormData data, long revision) {
+    List<String> recommendations =
+        ScrutinyReportPage.recommendationFields(
+            data.after(ScrutinyAuditEvent.RECOMMENDATION).size());
+    ScrutinyAuditCommand command =
+        new ScrutinyAuditCommand.SaveScrutinyReport(
+            FINDINGS.find(data).orElse(""),
+            CONCLUSIONS.find(data).orElse(""),
+            recommendations.stream().map(data::text).toList(),
+            revision);
+    return FormFlow.of(form -> reportPage(openReport(), form, true, ""))
+        .controls(FINDINGS, CONCLUSIONS)
+        .controls(recommendations.stream().map(Control::text).toList())
+        .submit(
+            data,
+            options -> audits.execute(user(), reference, command, options),
+            audit ->
+                PageResponses.redirectTo(url(audit) + "/report", FlashMessage.AUDIT_DRAFT_SAVED));
+  }
+
+  private static FormPage reportPage(
+      ScrutinyReport report, FormView form, boolean editing, String banner) {
+    return new FormPage(
         "scrutiny/report.vm",
-        below(page.report().audit(), "Audit report")
-            .failing(!page.errors().isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        page);
+        below(report.audit(), "Audit report").withBanner(banner),
+        ScrutinyReportPage.of(report, form, editing));
+  }
+
+  private ScrutinyAuditView openAudit() {
+    return audits.view(user(), reference).orElseThrow(NotFoundException::new);
+  }
+
+  private Worksheet openWorksheet(int position) {
+    return audits.worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
+  }
+
+  private ScrutinyReport openReport() {
+    return audits.report(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private static Page below(ScrutinyAuditView audit, String title) {
@@ -313,22 +284,6 @@ public class ScrutinyAuditController extends AbstractController {
 
   private static String url(ScrutinyAuditView audit) {
     return WorkspaceUrls.audit(audit.caller(), audit.reference());
-  }
-
-  static List<FieldError> errors(List<Reason> reasons, Function<String, String> control) {
-    return reasons.stream()
-        .map(reason -> FieldError.of(reason, reason.field().map(control).orElse("")))
-        .toList();
-  }
-
-  static CommandOptions options(FormData form) {
-    return new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
-        .confirmingMatches(form.matchReason());
-  }
-
-  private ScrutinyAuditService audits() {
-    return scrutinyAuditService;
   }
 
   private LocalDate today() {

@@ -2,18 +2,14 @@ package org.candour.web.assurance.scrutiny;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /** View model of the audits, tasks and recommendations of one or more partnerships. */
-public record ScrutinyAuditListPage(
-    List<Link> tabs, List<Group> groups, String key, ErrorSummary errors) {
+public record ScrutinyAuditListPage(List<Link> tabs, List<Group> groups) {
 
   /** One partnership. */
   public record Group(
@@ -47,15 +43,9 @@ public record ScrutinyAuditListPage(
   }
 
   static ScrutinyAuditListPage of(
-      List<ScrutinyWorkspace> workspaces,
-      List<Link> tabs,
-      LocalDate today,
-      List<FieldError> errors) {
+      List<ScrutinyWorkspace> workspaces, List<Link> tabs, LocalDate today) {
     return new ScrutinyAuditListPage(
-        tabs,
-        workspaces.stream().map(workspace -> group(workspace, today)).toList(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        tabs, workspaces.stream().map(workspace -> group(workspace, today)).toList());
   }
 
   private static Group group(ScrutinyWorkspace workspace, LocalDate today) {

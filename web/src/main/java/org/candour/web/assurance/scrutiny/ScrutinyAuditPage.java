@@ -1,21 +1,18 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
-import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.AnswerLine;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of one audit.
  *
  * @param sample how the sample was drawn, for its author
- * @param form the form for drawing it, if the reader can
+ * @param sampleForm the form for drawing it
  * @param eligible how many cases the form would draw from; may be empty
  * @param matter the URL of the audit's matter, where the board's answer is recorded
  */
@@ -25,18 +22,15 @@ public record ScrutinyAuditPage(
     String matter,
     List<AnswerLine> sample,
     List<Row> cases,
-    Optional<SamplesPage> form,
+    SampleForm sampleForm,
     String eligible,
-    boolean blind,
     List<ScrutinyAuditListPage.Recommendation> recommendations,
-    List<ScrutinyAuditListPage.Recommendation> previous,
-    ErrorSummary errors) {
+    List<ScrutinyAuditListPage.Recommendation> previous) {
 
   /** A sampled case. One that is left out has no URL. */
   public record Row(Link worksheet, String status, String colour) {}
 
-  static ScrutinyAuditPage of(
-      ScrutinyAuditView audit, SampleForm form, String eligible, List<FieldError> errors) {
+  static ScrutinyAuditPage of(ScrutinyAuditView audit, SampleForm form, String eligible) {
     Caller caller = audit.caller();
     String url = WorkspaceUrls.audit(caller, audit.reference());
     return new ScrutinyAuditPage(
@@ -48,12 +42,10 @@ public record ScrutinyAuditPage(
             .flatMap(work -> work.cases().stream())
             .map(sampled -> row(url, sampled))
             .toList(),
-        audit.canSample() ? Optional.of(SamplesPage.of(List.of(), form, errors)) : Optional.empty(),
+        form,
         eligible,
-        form.submitted().is("blind", "yes"),
         ScrutinyAuditListPage.Recommendation.of(caller, audit.recommendations()),
-        ScrutinyAuditListPage.Recommendation.of(caller, audit.previous()),
-        ErrorSummary.of(errors));
+        ScrutinyAuditListPage.Recommendation.of(caller, audit.previous()));
   }
 
   private static List<AnswerLine> sample(ScrutinyAuditEvent.ScrutinySampleTaken sample) {

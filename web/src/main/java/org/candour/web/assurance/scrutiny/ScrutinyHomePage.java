@@ -54,7 +54,8 @@ public record ScrutinyHomePage(
   static ScrutinyHomePage of(
       List<ScrutinyWorkspace> workspaces, ComparisonPage comparison, LocalDate today) {
     return new ScrutinyHomePage(
-        workspaces.size() == 1 ? "Your scrutiny" : "Your " + workspaces.size() + " partnerships",
+        Plural.choose(
+            workspaces.size(), "Your scrutiny", "Your " + workspaces.size() + " partnerships"),
         workspaces.stream()
             .flatMap(
                 workspace ->
@@ -80,27 +81,28 @@ public record ScrutinyHomePage(
   }
 
   private static Optional<String> casesLeft(ScrutinyWorkspace workspace) {
-    return workspace.audits().stream()
-        .flatMap(
-            audit ->
-                audit
-                    .work()
-                    .filter(work -> audit.canEdit() && work.completed() < work.total())
-                    .map(
-                        work ->
-                            "You have "
-                                + SamplesPage.cases((int) (work.total() - work.completed()))
-                                + " left to audit in "
-                                + name(workspace)
-                                + workspace.tasks().stream()
-                                    .filter(task -> task.target().equals(audit.reference()))
-                                    .flatMap(task -> task.due().stream())
-                                    .findFirst()
-                                    .map(day -> ", due by " + LondonTime.format(day))
-                                    .orElse("")
-                                + ".")
-                    .stream())
-        .findFirst();
+    for (ScrutinyAuditView audit : workspace.audits()) {
+      long remaining = audit.work().map(work -> work.total() - work.completed()).orElse(0L);
+      if (audit.canEdit() && remaining > 0) {
+        return Optional.of(
+            "You have "
+                + Plural.count(remaining, "case")
+                + " left to audit in "
+                + name(workspace)
+                + dueBy(workspace, audit)
+                + ".");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String dueBy(ScrutinyWorkspace workspace, ScrutinyAuditView audit) {
+    return workspace.tasks().stream()
+        .filter(task -> task.target().equals(audit.reference()))
+        .flatMap(task -> task.due().stream())
+        .findFirst()
+        .map(day -> ", due by " + LondonTime.format(day))
+        .orElse("");
   }
 
   private static Card card(ScrutinyWorkspace workspace, LocalDate today) {
@@ -109,8 +111,6 @@ public record ScrutinyHomePage(
     Optional<ScrutinyAuditView> audit =
         workspace.audits().stream().min(Comparator.comparing(each -> each.submitted().isPresent()));
     Optional<ScrutinyAuditView.Work> work = audit.flatMap(ScrutinyAuditView::work);
-    long unanswered =
-        workspace.recommendations().stream().filter(each -> each.answer().isEmpty()).count();
     return new Card(
         Link.to(name(workspace), WorkspaceUrls.base(caller) + "/work"),
         next.map(task -> Link.to(task.name(), WorkspaceUrls.task(caller, task)))
@@ -127,31 +127,39 @@ public record ScrutinyHomePage(
                         .toList())
             .orElse(List.of()),
         audit.flatMap(ScrutinyAuditView::submitted).isPresent(),
-        workspace.recommendations().isEmpty()
-            ? "No recommendations made"
-            : unanswered == 0
-                ? "All recommendations answered"
-                : Plural.count(unanswered, "recommendation") + " unanswered");
+        answers(workspace.recommendations()));
+  }
+
+  private static String answers(List<ScrutinyAuditView.Recommendation> recommendations) {
+    if (recommendations.isEmpty()) {
+      return "No recommendations made";
+    }
+    long unanswered = recommendations.stream().filter(each -> each.answer().isEmpty()).count();
+    return unanswered == 0
+        ? "All recommendations answered"
+        : Plural.count(unanswered, "recommendation") + " unanswered";
   }
 
   static String due(ScrutinyWorkspace.Task task, LocalDate today) {
     if (task.workingDaysLate() > 0) {
       return Plural.count(task.workingDaysLate(), "working day") + " overdue";
     }
-    return task.due()
-        .map(
-            day ->
-                day.isBefore(today)
-                    ? "Overdue"
-                    : day.equals(today) ? "Due today" : "Due " + CaseDates.brief(day, today))
-        .orElse("No due date");
+    if (task.due().isEmpty()) {
+      return "No due date";
+    }
+    LocalDate day = task.due().get();
+    if (day.isBefore(today)) {
+      return "Overdue";
+    }
+    return day.equals(today) ? "Due today" : "Due " + CaseDates.brief(day, today);
   }
 
   static String colour(ScrutinyWorkspace.Task task, LocalDate today) {
-    return task.due()
-        .map(
-            day -> day.isBefore(today) ? "red" : day.isAfter(today.plusDays(1)) ? "grey" : "yellow")
-        .orElse("grey");
+    LocalDate day = task.due().orElse(LocalDate.MAX);
+    if (day.isBefore(today)) {
+      return "red";
+    }
+    return day.isAfter(today.plusDays(1)) ? "grey" : "yellow";
   }
 
   private static List<Coming> coming(List<ScrutinyWorkspace> workspaces, LocalDate today) {

@@ -1,24 +1,20 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.ChallengeView;
 
 /**
@@ -27,16 +23,7 @@ import org.candour.web.meetings.ChallengeView;
  * @param canAddNote whether the user may add a note
  */
 public record ScrutinyNotesPage(
-    CaseHeader head,
-    String action,
-    List<NoteView> notes,
-    boolean canAddNote,
-    List<Pick> kinds,
-    String kindError,
-    String text,
-    String textError,
-    String key,
-    ErrorSummary errors) {
+    CaseHeader head, String action, List<NoteView> notes, boolean canAddNote, List<Option> kinds) {
 
   /**
    * One note.
@@ -52,33 +39,27 @@ public record ScrutinyNotesPage(
       String text,
       List<AnswerView> answers,
       boolean open,
-      String field,
-      String draft,
-      String error) {}
+      String field) {}
 
   /** The partnership's answer to a challenge. */
   public record AnswerView(String by, String when, String text) {}
 
-  static ScrutinyNotesPage of(
-      CaseView view, Caller caller, FormData formData, List<FieldError> errors) {
+  static ScrutinyNotesPage of(CaseView view) {
     return new ScrutinyNotesPage(
         CaseHeader.of(view, "/scrutiny"),
-        CaseHeader.url(caller, view.reference()) + "/scrutiny",
-        view.history().stream().flatMap(e -> note(e, view, formData, errors)).toList(),
-        caller.scrutineer(),
-        Stream.of(Note.values())
-            .map(
-                n ->
-                    new Pick(
-                        ScrutinyNoteForm.code(n),
-                        label(n),
-                        formData.is(ScrutinyNoteForm.NOTE, ScrutinyNoteForm.code(n))))
-            .toList(),
-        FieldError.messageFor(ScrutinyNoteForm.NOTE, errors),
-        formData.text(ScrutinyNoteForm.textField("")),
-        FieldError.messageFor(ScrutinyNoteForm.textField(""), errors),
-        CommandOptionFields.of(formData, false, "", errors).key(),
-        ErrorSummary.of(errors));
+        CaseHeader.url(view.caller(), view.reference()) + "/scrutiny",
+        view.history().stream().flatMap(entry -> note(entry, view)).toList(),
+        view.caller().scrutineer(),
+        Stream.of(Note.values()).map(kind -> new Option(code(kind), label(kind))).toList());
+  }
+
+  static String code(Note note) {
+    return note.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Each challenge has its own field for the answer. */
+  static String answerField(String sequence) {
+    return "text-" + sequence;
   }
 
   private static String label(Note note) {
@@ -97,8 +78,7 @@ public record ScrutinyNotesPage(
     };
   }
 
-  private static Stream<NoteView> note(
-      JournalEntry entry, CaseView view, FormData formData, List<FieldError> errors) {
+  private static Stream<NoteView> note(JournalEntry entry, CaseView view) {
     if (!(entry.event() instanceof ScrutinyNoted noted)) {
       return Stream.empty();
     }
@@ -107,9 +87,7 @@ public record ScrutinyNotesPage(
     boolean withdrawn = new CorrectedEntry(entry, view.history()).withdrawn();
     boolean open = noted.note() == Note.CHALLENGE && answers.isEmpty() && !withdrawn;
     String field =
-        open && ChallengeView.mayAnswer(view)
-            ? ScrutinyNoteForm.textField(Long.toString(entry.sequence()))
-            : "";
+        open && ChallengeView.mayAnswer(view) ? answerField(Long.toString(entry.sequence())) : "";
     return Stream.of(
         new NoteView(
             entry.sequence(),
@@ -120,28 +98,23 @@ public record ScrutinyNotesPage(
             text(noted.answers()),
             answers,
             open,
-            field,
-            field.isEmpty() ? "" : formData.text(field),
-            field.isEmpty() ? "" : FieldError.messageFor(field, errors)));
+            field));
   }
 
   private static Stream<AnswerView> answer(JournalEntry entry, long sequence, CaseView view) {
-    return Optional.of(entry.event())
-        .filter(ChallengeAnswered.class::isInstance)
-        .map(ChallengeAnswered.class::cast)
-        .filter(challengeAnswered -> challengeAnswered.place() == sequence)
-        .map(
-            challengeAnswered ->
-                new AnswerView(
-                    by(entry, view),
-                    LondonTime.format(entry.metadata().recorded()),
-                    text(challengeAnswered.answers())))
-        .stream();
+    if (entry.event() instanceof ChallengeAnswered answered && answered.place() == sequence) {
+      return Stream.of(
+          new AnswerView(
+              by(entry, view),
+              LondonTime.format(entry.metadata().recorded()),
+              text(answered.answers())));
+    }
+    return Stream.empty();
   }
 
   private static String by(JournalEntry entry, CaseView view) {
-    String person = entry.metadata().by().person().value();
-    return view.names().getOrDefault(person, "A former user")
+
+    return PersonNames.nameOf(view.names(), entry.metadata().by().person(), "A former user")
         + ", "
         + entry.metadata().by().capacity();
   }

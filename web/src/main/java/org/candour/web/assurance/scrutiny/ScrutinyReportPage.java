@@ -1,17 +1,13 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 
 /**
  * View model of an audit's report, with the author's form while it is a draft.
@@ -21,33 +17,26 @@ import org.candour.web.common.form.FormData;
 public record ScrutinyReportPage(
     ScrutinyReport report,
     String url,
-    FormData form,
     List<String> recommendations,
     long revision,
-    boolean editing,
-    String key,
-    ErrorSummary errors) {
+    boolean editing) {
 
   private static final int SPARE = 3;
 
   /** Returns the form as it was last saved. */
-  static FormData saved(ScrutinyAuditView audit) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    audit
-        .work()
-        .ifPresent(
-            work -> {
-              fields.putSingle(
-                  ScrutinyAuditEvent.FINDINGS,
-                  work.findings().isEmpty() ? work.assembledFindings() : work.findings());
-              fields.putSingle(ScrutinyAuditEvent.CONCLUSIONS, work.conclusions());
-              for (int index = 0; index < work.recommendations().size(); index++) {
-                fields.putSingle(
-                    ScrutinyAuditEvent.RECOMMENDATION + (index + 1),
-                    work.recommendations().get(index));
-              }
-            });
-    return new FormData(fields);
+  static FormData saved(ScrutinyAuditView.Work work) {
+    FormData data =
+        FormData.empty()
+            .with(
+                ScrutinyAuditEvent.FINDINGS,
+                work.findings().isEmpty() ? work.assembledFindings() : work.findings())
+            .with(ScrutinyAuditEvent.CONCLUSIONS, work.conclusions());
+    for (int index = 0; index < work.recommendations().size(); index++) {
+      data =
+          data.with(
+              ScrutinyAuditEvent.RECOMMENDATION + (index + 1), work.recommendations().get(index));
+    }
+    return data;
   }
 
   /** Returns the URL of the report as a file in a format. */
@@ -62,18 +51,15 @@ public record ScrutinyReportPage(
         .toList();
   }
 
-  static ScrutinyReportPage of(
-      ScrutinyReport report, FormData form, boolean editing, List<FieldError> errors) {
+  static ScrutinyReportPage of(ScrutinyReport report, FormView form, boolean editing) {
     ScrutinyAuditView audit = report.audit();
     return new ScrutinyReportPage(
         report,
         WorkspaceUrls.audit(audit.caller(), audit.reference()) + "/report",
-        form,
         recommendationFields(
-            form.after(ScrutinyAuditEvent.RECOMMENDATION).size() + (errors.isEmpty() ? SPARE : 0)),
+            form.data().after(ScrutinyAuditEvent.RECOMMENDATION).size()
+                + (form.errors().isEmpty() ? SPARE : 0)),
         audit.work().map(ScrutinyAuditView.Work::revision).orElse(0L),
-        editing && audit.canEdit(),
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        editing && audit.canEdit());
   }
 }

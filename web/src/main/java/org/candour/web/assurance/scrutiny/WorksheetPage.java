@@ -2,17 +2,14 @@ package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 
 /** View model of a worksheet. */
@@ -21,18 +18,14 @@ public record WorksheetPage(
     String url,
     String audit,
     String caseUrl,
-    List<Question.Pick> options,
     List<Question> questions,
-    List<Link> files,
-    FormData form,
-    String key,
-    ErrorSummary errors) {
+    List<Link> files) {
 
   static List<Field> fields(Worksheet sheet) {
     return sheet.questions().stream().map(PathwayQuestion::field).toList();
   }
 
-  static WorksheetPage of(Worksheet sheet, FormData form, List<FieldError> errors) {
+  static WorksheetPage of(Worksheet sheet, FormView form) {
     String audit = WorkspaceUrls.audit(sheet.audit().caller(), sheet.audit().reference());
     String url = audit + "/worksheets/" + sheet.position();
     return new WorksheetPage(
@@ -40,11 +33,6 @@ public record WorksheetPage(
         url,
         audit,
         ScrutinyUrls.caseUrl(sheet.audit().caller(), sheet.reference()),
-        sheet.options().stream()
-            .map(
-                option ->
-                    new Question.Pick(option.id(), option.label(), form.is("option", option.id())))
-            .toList(),
         sheet.questions().stream()
             .map(
                 question ->
@@ -53,8 +41,8 @@ public record WorksheetPage(
                         question.field(),
                         Optional.empty(),
                         false,
-                        form,
-                        errors))
+                        form.data(),
+                        form.errors()))
             .map(question -> isNeeded(sheet, question) ? question.asRequired() : question)
             .toList(),
         sheet.files().stream()
@@ -63,10 +51,7 @@ public record WorksheetPage(
                     Link.to(
                         file.name() + " (" + file.size() + ")",
                         audit + Urls.of("download", Integer.toString(sheet.position()), file.id())))
-            .toList(),
-        form,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+            .toList());
   }
 
   private static boolean isNeeded(Worksheet sheet, Question shown) {

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.AccountProfile;
 import org.candour.application.people.admin.InvitationLinkService;
@@ -32,6 +33,9 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /**
  * Handles an invitation link to a partnership. A GET changes nothing, because email clients also
@@ -42,7 +46,6 @@ import org.candour.web.common.Urls;
 @RequestScoped
 public class JoinController extends AbstractController {
   private static final int GONE = 410;
-  private static final int REFUSED = 422;
 
   @Inject InvitationLinkService invitationLinks;
   @Inject PartnershipService partnershipService;
@@ -62,10 +65,11 @@ public class JoinController extends AbstractController {
   @RateLimited(RateLimit.SIGN_IN)
   public Response show(@Context HttpServletRequest request) {
     if (principal() == null) {
-      return show(invitationLinks.find(id, secret), GONE, false);
+      return show(invitationLinks.find(id, secret), false);
     }
     PersonId person = account();
-    return respond(invitationLinks.find(id, secret, person, profile(person, request)), GONE);
+    InvitationDetails invited = invitationLinks.find(id, secret, person, profile(person, request));
+    return invited.status() == Standing.IN ? toWorkList() : show(invited, true);
   }
 
   @POST
@@ -81,7 +85,11 @@ public class JoinController extends AbstractController {
           ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
           : PageResponses.redirectTo(landingUrl(person), FlashMessage.JOINED);
     }
-    return respond(invited, REFUSED);
+    if (invited.status() == Standing.IN) {
+      return toWorkList();
+    }
+    // The whole page explains the refusal, so it has no error summary.
+    return FormFlow.of(form -> page(invited, true)).reject(FormData.empty(), List.of());
   }
 
   /** An agency contact who was invited for a request goes to it. Others see their new roles. */
@@ -105,24 +113,21 @@ public class JoinController extends AbstractController {
         .orElse(AccountProfile.UNKNOWN);
   }
 
-  /**
-   * Redirects a user who has already joined by this link to their work list, and otherwise shows
-   * the page.
-   */
-  private Response respond(InvitationDetails invited, int otherwise) {
-    return invited.status() == Standing.IN
-        ? PageResponses.redirectTo(Urls.of("p", id, "work"))
-        : show(invited, otherwise, true);
+  private Response show(InvitationDetails invited, boolean signedIn) {
+    boolean live = invited.status() == Standing.OPEN || invited.status() == Standing.WAITING;
+    FormPage page = page(invited, signedIn);
+    return PageResponses.show(live ? 200 : GONE, page.template(), page.layout(), page.view());
   }
 
-  private Response show(InvitationDetails invited, int otherwise, boolean signedIn) {
+  private FormPage page(InvitationDetails invited, boolean signedIn) {
     boolean mayRegister =
         !signedIn && invited.status() == Standing.OPEN && oidc.offersRegistration();
     JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn, mayRegister);
-    return PageResponses.show(
-        invited.status() == Standing.OPEN || invited.status() == Standing.WAITING ? 200 : otherwise,
-        "admin/join.vm",
-        Page.plain(page.title()),
-        page);
+    return new FormPage("admin/join.vm", Page.plain(page.title()), page);
+  }
+
+  /** Where a user goes who has already joined by this link. */
+  private Response toWorkList() {
+    return PageResponses.redirectTo(Urls.of("p", id, "work"));
   }
 }

@@ -77,10 +77,7 @@ public record JoinPage(
 
   private static String title(InvitationDetails invited) {
     return switch (invited.status()) {
-      case OPEN ->
-          invited.changesAccount()
-              ? "Move to a new account with " + invited.partnership()
-              : (invited.first() ? "Set up " : "Join ") + invited.partnership();
+      case OPEN -> invitedTo(invited) + invited.partnership();
       case USED -> "This link has already been used";
       case IN -> "Your account is ready";
       case ENDED -> "This link has expired";
@@ -92,5 +89,12 @@ public record JoinPage(
       case REFUSED, OPERATOR -> "You cannot use this link";
       case UNKNOWN -> "This link does not work";
     };
+  }
+
+  private static String invitedTo(InvitationDetails invited) {
+    if (invited.changesAccount()) {
+      return "Move to a new account with ";
+    }
+    return invited.first() ? "Set up " : "Join ";
   }
 }

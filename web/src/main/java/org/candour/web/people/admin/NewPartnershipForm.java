@@ -7,103 +7,69 @@ import java.util.Map;
 import org.candour.application.common.request.PolicyTemplate;
 import org.candour.application.people.admin.NewPartnership;
 import org.candour.application.people.admin.TenantAdminService;
-import org.candour.domain.body.Post;
-import org.candour.domain.rule.Reason;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** The form that creates a partnership. A choice with a single option is selected automatically. */
-record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
-  private static final String NAME = "name";
-  private static final String REGION = "region";
-  private static final String TEMPLATE = "template";
-  private static final String PERSON = "person";
-  private static final String AGENCY = "agency";
-  private static final String POST = "post";
+record NewPartnershipForm(TenantAdminService adminService) {
+  private static final Control<String> NAME = Control.text("name");
+  private static final Control<String> REGION = Control.text("region");
+  private static final Control<String> TEMPLATE = Control.text("template");
+  private static final Control<String> PERSON = Control.text("person");
+  private static final Control<String> AGENCY = Control.text("agency");
+  private static final Control<String> POST = Control.text("post");
 
-  NewPartnership toRequest() {
+  public record View(
+      Map<String, String> regions,
+      List<PolicyTemplate> templates,
+      Map<String, String> agencies,
+      Map<String, String> posts) {}
+
+  FormFlow flow(Page layout) {
+    View choices =
+        new View(
+            adminService.regions(),
+            adminService.templates(),
+            agencies(),
+            adminService.administratorPosts());
+    return FormFlow.of(form -> new FormPage("admin/open.vm", layout, choices))
+        .controls(NAME, REGION, TEMPLATE, PERSON, AGENCY, POST);
+  }
+
+  NewPartnership toRequest(FormData data) {
     return new NewPartnership(
-        submitted.text(NAME),
-        selectedOrOnlyOption(REGION, adminService.regions()),
-        submitted.text(TEMPLATE),
+        NAME.find(data).orElse(""),
+        selectedOrOnlyOption(REGION, adminService.regions(), data),
+        TEMPLATE.find(data).orElse(""),
         new NewPartnership.FirstAdministrator(
-            submitted.text(PERSON), submitted.text(AGENCY), selectedOrOnlyOption(POST, posts())));
+            PERSON.find(data).orElse(""),
+            AGENCY.find(data).orElse(""),
+            selectedOrOnlyOption(POST, adminService.administratorPosts(), data)));
   }
 
-  NewPartnershipPage page(List<Reason> reasons) {
-    List<FieldError> errors =
-        reasons.stream().map(r -> FieldError.of(r, r.field().orElse(""))).toList();
-    return new NewPartnershipPage(
-        text(NAME, errors),
-        text(PERSON, errors),
-        choice(REGION, adminService.regions(), errors),
-        choice(TEMPLATE, templates(), errors),
-        choice(AGENCY, agencies(), errors),
-        choice(POST, posts(), errors),
-        ErrorSummary.of(errors));
-  }
-
-  private NewPartnershipPage.Text text(String field, List<FieldError> errors) {
-    return new NewPartnershipPage.Text(submitted.text(field), FieldError.messageFor(field, errors));
-  }
-
-  private NewPartnershipPage.Choice choice(
-      String field, Map<String, String> all, List<FieldError> errors) {
-    String chosen = selectedOrOnlyOption(field, all);
-    return new NewPartnershipPage.Choice(
-        field,
-        all.entrySet().stream()
-            .map(
-                option ->
-                    new NewPartnershipPage.Option(
-                        option.getKey(),
-                        option.getValue(),
-                        hint(option.getKey()),
-                        option.getKey().equals(chosen)))
-            .toList(),
-        FieldError.messageFor(field, errors));
-  }
-
-  private String hint(String id) {
-    return adminService.templates().stream()
-        .filter(t -> t.id().equals(id))
-        .map(PolicyTemplate::message)
-        .findFirst()
-        .orElse("");
-  }
-
-  private String selectedOrOnlyOption(String field, Map<String, String> all) {
-    return all.size() == 1 ? all.keySet().iterator().next() : submitted.text(field);
-  }
-
-  private Map<String, String> templates() {
-    Map<String, String> all = new LinkedHashMap<>();
-    adminService.templates().forEach(t -> all.put(t.id(), t.name()));
-    return all;
+  private static String selectedOrOnlyOption(
+      Control<String> control, Map<String, String> options, FormData data) {
+    return options.size() == 1 ? options.keySet().iterator().next() : control.find(data).orElse("");
   }
 
   /**
    * Returns the agencies that every template has, because the template is chosen on the same form.
    */
   private Map<String, String> agencies() {
-    Map<String, String> all = new LinkedHashMap<>();
-    adminService
-        .templates()
-        .forEach(t -> t.framework().agencies().values().forEach(a -> all.put(a.id(), a.name())));
-    adminService
-        .templates()
-        .forEach(t -> all.keySet().retainAll(t.framework().agencies().keySet()));
-    return all;
-  }
-
-  /** Returns the business unit posts, whose holders run a partnership. */
-  private Map<String, String> posts() {
-    Map<String, String> all = new LinkedHashMap<>();
-    adminService.templates().stream()
-        .flatMap(t -> t.framework().posts().values().stream())
-        .filter(Post::inBusinessUnit)
-        .forEach(post -> all.put(post.id(), post.name()));
-    return all;
+    Map<String, String> names = new LinkedHashMap<>();
+    List<PolicyTemplate> templates = adminService.templates();
+    for (PolicyTemplate template : templates) {
+      template
+          .framework()
+          .agencies()
+          .values()
+          .forEach(agency -> names.put(agency.id(), agency.name()));
+    }
+    templates.forEach(
+        template -> names.keySet().retainAll(template.framework().agencies().keySet()));
+    return names;
   }
 }

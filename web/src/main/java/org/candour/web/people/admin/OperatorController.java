@@ -12,14 +12,11 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import java.util.List;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.admin.TenantAdminService;
 import org.candour.application.people.admin.TenantSummary;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -28,7 +25,6 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +39,10 @@ public class OperatorController extends AbstractController {
   public static final String ADDRESS = "/operator/partnerships";
 
   private static final String TITLE = "Partnerships";
+  private static final String CREATE_TITLE = "Create a partnership";
 
   @Inject OperatorAccessService operating;
   @Inject PageClock clock;
-
-  @Context
-  @SuppressWarnings("NullAway.Init")
-  SecurityContext security;
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
@@ -62,34 +55,28 @@ public class OperatorController extends AbstractController {
   @GET
   @Path("open")
   public Response form() {
-    return form(200, new NewPartnershipForm(adminService(), FormData.empty()), List.of());
+    return new NewPartnershipForm(adminService()).flow(subpage(CREATE_TITLE)).show();
   }
 
   @POST
   @Path("open")
-  public Response open(FormData sent, @Context HttpServletRequest request) {
-    NewPartnershipForm form = new NewPartnershipForm(adminService(), sent);
-    return OutcomePage.of(
-        form.adminService().open(form.toRequest()),
-        link -> link(link, request),
-        (status, reasons) -> form(status, form, reasons));
-  }
-
-  private Response form(int status, NewPartnershipForm form, List<Reason> reasons) {
-    return PageResponses.show(
-        status,
-        "admin/open.vm",
-        subpage("Create a partnership").failing(!reasons.isEmpty()),
-        form.page(reasons));
+  public Response open(FormData data, @Context HttpServletRequest request) {
+    NewPartnershipForm form = new NewPartnershipForm(adminService());
+    return form.flow(subpage(CREATE_TITLE))
+        .submit(
+            data,
+            options -> form.adminService().open(form.toRequest(data)),
+            link -> link(link, request));
   }
 
   /** Issues a new invitation link, which invalidates the previous one. */
   @POST
   @Path("{opened}/link")
-  public Response anew(@PathParam("opened") String id, @Context HttpServletRequest request) {
-    Outcome<IssuedInvitationLink> made = adminService().reissueLink(of(id).id());
-    return OutcomePage.of(
-        made, link -> link(link, request), (status, reasons) -> PageResponses.redirectTo(ADDRESS));
+  public Response reissueLink(@PathParam("opened") String id, @Context HttpServletRequest request) {
+    Outcome<IssuedInvitationLink> made = adminService().reissueLink(tenant(id).id());
+    return made instanceof Outcome.Done<IssuedInvitationLink> done
+        ? link(done.result(), request)
+        : unchanged(made);
   }
 
   /** Redirects to the list, because a link is shown only once. */
@@ -109,7 +96,7 @@ public class OperatorController extends AbstractController {
   @GET
   @Path("{opened}/closing")
   public Response closing(@PathParam("opened") String id) {
-    TenantSummary tenantSummary = of(id);
+    TenantSummary tenantSummary = tenant(id);
     boolean closed = tenantSummary.closed().isPresent();
     return PageResponses.show(
         "admin/closing.vm",
@@ -121,15 +108,20 @@ public class OperatorController extends AbstractController {
   @Path("{opened}/closing")
   public Response close(@PathParam("opened") String id, FormData sent) {
     boolean closed = sent.is("close", "yes");
-    return OutcomePage.of(
-        adminService().close(of(id).id(), closed),
-        changed ->
-            PageResponses.redirectTo(
-                ADDRESS, closed ? FlashMessage.CLOSED : FlashMessage.OPEN_AGAIN),
-        (status, reasons) -> PageResponses.redirectTo(ADDRESS));
+    FlashMessage message = closed ? FlashMessage.CLOSED : FlashMessage.OPEN_AGAIN;
+    Outcome<?> outcome = adminService().close(tenant(id).id(), closed);
+    return outcome instanceof Outcome.Done<?>
+        ? PageResponses.redirectTo(ADDRESS, message)
+        : unchanged(outcome);
   }
 
-  private TenantSummary of(String id) {
+  /** A button that no longer applies leads back to the list, which shows the current state. */
+  private static Response unchanged(Outcome<?> failure) {
+    require(!(failure instanceof Outcome.NotFound<?>));
+    return PageResponses.redirectTo(ADDRESS);
+  }
+
+  private TenantSummary tenant(String id) {
     return adminService().all().stream()
         .filter(tenantSummary -> tenantSummary.id().equals(id(id)))
         .findFirst()
@@ -139,8 +131,8 @@ public class OperatorController extends AbstractController {
   private static PartnershipId id(String id) {
     try {
       return new PartnershipId(id);
-    } catch (IllegalArgumentException notOne) {
-      throw new NotFoundException(notOne);
+    } catch (IllegalArgumentException malformed) {
+      throw new NotFoundException(malformed);
     }
   }
 

@@ -61,7 +61,7 @@ public record DirectoryPage(
     return new DirectoryPage(
         tabs,
         url,
-        caller.inBusinessUnit() ? url + "/add" : "",
+        view.canManage() ? url + "/add" : "",
         url + "/import",
         search,
         view.organisations().size(),

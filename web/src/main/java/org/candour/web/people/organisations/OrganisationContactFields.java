@@ -1,9 +1,9 @@
 package org.candour.web.people.organisations;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.NewContact;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.TextField;
@@ -33,14 +33,13 @@ public record OrganisationContactFields(String prefix, FormData form) {
   }
 
   public List<FieldError> validateRequired() {
-    List<FieldError> errors = new ArrayList<>();
-    if (form.text(prefix + "name").isEmpty()) {
-      errors.add(FieldError.input(prefix + "name", "Enter the contact’s name"));
-    }
-    if (form.text(prefix + "address").isEmpty()) {
-      errors.add(FieldError.input(prefix + "address", "Enter the contact’s work email address"));
-    }
-    return errors;
+    return requiredControls().stream().flatMap(control -> control.error(form).stream()).toList();
+  }
+
+  List<Control<String>> requiredControls() {
+    return List.of(
+        Control.text(prefix + "name").required("Enter the contact’s name"),
+        Control.text(prefix + "address").required("Enter the contact’s work email address"));
   }
 
   /** Returns the input that a reason's field, without its own prefix, refers to. */

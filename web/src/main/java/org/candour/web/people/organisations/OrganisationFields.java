@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.people.organisations.OrganisationService;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -93,5 +95,18 @@ public record OrganisationFields(String prefix, FormData form) {
                 .ofType("tel")
                 .about(subject)),
         contact().inputs(subject, errors));
+  }
+
+  /** Returns the agencies that an organisation can come under. */
+  public static List<Option> agencyOptions(Framework framework) {
+    return framework.policyAgencies().stream()
+        .map(agency -> new Option(agency.id(), agency.name()))
+        .toList();
+  }
+
+  List<FieldError> atControls(List<Reason> reasons) {
+    return reasons.stream()
+        .map(reason -> FieldError.of(reason, control(reason.field().orElse(""))))
+        .toList();
   }
 }

@@ -1,16 +1,11 @@
 package org.candour.web.people.organisations;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.body.Organisation;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
+import org.candour.domain.form.Option;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.TextField;
 import org.candour.web.people.InvitationLinkPage;
 import org.candour.web.people.PeopleUrls;
 
@@ -30,12 +25,8 @@ public record OrganisationPage(
     boolean editable,
     String action,
     List<ContactRow> contacts,
-    List<TextField> newContact,
-    OrganisationFields.Inputs details,
-    boolean detailsOpen,
-    List<InvitationLinkPage> links,
-    String key,
-    ErrorSummary errors) {
+    List<Option> agencies,
+    List<InvitationLinkPage> links) {
 
   /**
    * One contact.
@@ -46,13 +37,10 @@ public record OrganisationPage(
       String name, String href, String address, String telephone, boolean invited) {}
 
   static OrganisationPage of(
-      DirectoryView view,
-      Organisation organisation,
-      FormData form,
-      List<FieldError> errors,
-      List<InvitationLinkPage> links) {
+      DirectoryView view, Organisation organisation, List<InvitationLinkPage> links) {
+
     Caller caller = view.caller();
-    boolean changing = form.is("do", "change");
+
     return new OrganisationPage(
         organisation.id(),
         organisation.displayName(),
@@ -60,7 +48,7 @@ public record OrganisationPage(
         organisation.mailbox().orElse(""),
         organisation.telephone().orElse(""),
         organisation.archived(),
-        caller.inBusinessUnit() && !caller.closed(),
+        view.canEdit(),
         OrganisationsController.url(caller, organisation.id()),
         view.contactsOf(organisation.id()).stream()
             .map(
@@ -72,23 +60,16 @@ public record OrganisationPage(
                         contact.telephone().orElse(""),
                         contact.invited()))
             .toList(),
-        new OrganisationFields("", form).contact().inputs("", errors),
-        new OrganisationFields("", changing ? form : stored(organisation))
-            .inputs(caller.framework(), "", errors),
-        changing,
-        links,
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+        OrganisationFields.agencyOptions(caller.framework()),
+        links);
   }
 
-  /** Returns the organisation's details as they would be submitted. */
-  static FormData stored(Organisation organisation) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    fields.putSingle("name", organisation.name());
-    fields.putSingle("agency", organisation.agency());
-    fields.putSingle("location", organisation.location());
-    fields.putSingle("mailbox", organisation.mailbox().orElse(""));
-    fields.putSingle("telephone", organisation.telephone().orElse(""));
-    return new FormData(fields);
+  /** Fills the form for an organisation's details with those that are stored. */
+  static FormData withStored(Organisation organisation, FormData data) {
+    return data.with("name", organisation.name())
+        .with("agency", organisation.agency())
+        .with("location", organisation.location())
+        .with("mailbox", organisation.mailbox().orElse(""))
+        .with("telephone", organisation.telephone().orElse(""));
   }
 }

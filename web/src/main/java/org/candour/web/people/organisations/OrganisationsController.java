@@ -13,30 +13,23 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.OrganisationCommand;
-import org.candour.application.common.command.OrganisationDetails;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.body.Organisation;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.rule.Reason;
+import org.candour.domain.form.Option;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.people.InvitationLinkPage;
 import org.candour.web.people.PeopleUrls;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +45,8 @@ public class OrganisationsController extends AbstractController {
   @Context
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest request;
+
+  public record AddView(String action, String cancelUrl, List<Option> agencies) {}
 
   /** Returns the URL of the directory. */
   public static String url(Caller caller) {
@@ -78,26 +73,36 @@ public class OrganisationsController extends AbstractController {
   @GET
   @Path("add")
   public Response addForm() {
-    return showAddForm(200, openToChange().caller(), FormData.empty(), List.of());
+    return addFlow().show();
   }
 
   @POST
   @Path("add")
-  public Response add(FormData form) {
+  public Response add(FormData data) {
+    OrganisationFields fields = new OrganisationFields("", data);
+    return addFlow()
+        .check(sent -> fields.contact().validate())
+        .refusals(fields::atControls)
+        .submit(
+            data,
+            options ->
+                organisationService.execute(
+                    user(),
+                    new OrganisationCommand.AddOrganisation(
+                        fields.read(), fields.contact().read(), !email.hasServer()),
+                    options),
+            saved -> confirm(saved, "Organisation added."));
+  }
+
+  private FormFlow addFlow() {
     Caller caller = openToChange().caller();
-    OrganisationFields fields = new OrganisationFields("", form);
-    List<FieldError> incomplete = fields.contact().validate();
-    if (!incomplete.isEmpty()) {
-      return showAddForm(422, caller, form, incomplete);
-    }
-    return OutcomePage.of(
-        execute(
-            caller,
-            new OrganisationCommand.AddOrganisation(
-                fields.read(), fields.contact().read(), !hasMailServer()),
-            form),
-        saved -> confirm(saved, "Organisation added."),
-        (status, reasons) -> showAddForm(status, caller, form, toErrors(reasons, fields)));
+    AddView view =
+        new AddView(
+            url(caller) + "/add",
+            url(caller),
+            OrganisationFields.agencyOptions(caller.framework()));
+    return FormFlow.of(
+        form -> new FormPage("organisations/add.vm", subpage(caller, "Add an organisation"), view));
   }
 
   /** Shows one organisation. Without an id it leads to the directory. */
@@ -107,7 +112,7 @@ public class OrganisationsController extends AbstractController {
     DirectoryView view = open();
     return id == null
         ? PageResponses.redirectTo(url(view.caller()))
-        : showDetails(200, view, id, FormData.empty(), List.of());
+        : showDetails(view, id, "", List.of());
   }
 
   /**
@@ -115,92 +120,77 @@ public class OrganisationsController extends AbstractController {
    */
   @POST
   @Path("details")
-  public Response update(FormData form) {
+  public Response update(FormData sent) {
     DirectoryView view = openToChange();
-    String id = form.text("organisation");
+    String id = sent.text("organisation");
     Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
-    OrganisationFields fields = new OrganisationFields("", form);
-    OrganisationDetails stored =
-        new OrganisationFields("", OrganisationPage.stored(organisation)).read();
-    return switch (form.text("do")) {
-      case "change" ->
-          change(
-              view,
-              new OrganisationCommand.ChangeOrganisation(
-                  id, fields.read(), organisation.archived()),
-              form,
-              "Details saved.");
-      case "archive" ->
-          change(
-              view,
-              new OrganisationCommand.ChangeOrganisation(id, stored, true),
-              form,
-              "Organisation archived.");
-      case "restore" ->
-          change(
-              view,
-              new OrganisationCommand.ChangeOrganisation(id, stored, false),
-              form,
-              "Organisation restored.");
-      default -> addContact(view, id, fields);
+    FormData data =
+        sent.is("do", "change") ? sent : OrganisationPage.withStored(organisation, sent);
+    OrganisationFields fields = new OrganisationFields("", data);
+    FormFlow flow = detailsFlow(view, organisation, "", List.of()).refusals(fields::atControls);
+    return switch (data.text("do")) {
+      case "change" -> change(flow, id, fields, organisation.archived(), "Details saved.");
+      case "archive" -> change(flow, id, fields, true, "Organisation archived.");
+      case "restore" -> change(flow, id, fields, false, "Organisation restored.");
+      default -> addContact(flow, id, fields.contact());
     };
   }
 
   private Response change(
-      DirectoryView view,
-      OrganisationCommand.ChangeOrganisation command,
-      FormData form,
-      String confirmation) {
-    return OutcomePage.of(
-        execute(view.caller(), command, form),
-        saved -> confirm(saved, confirmation),
-        (status, reasons) ->
-            showDetails(
-                status,
-                view,
-                command.organisation(),
-                form,
-                toErrors(reasons, new OrganisationFields("", form))));
+      FormFlow flow, String id, OrganisationFields fields, boolean archived, String confirmation) {
+    OrganisationCommand command =
+        new OrganisationCommand.ChangeOrganisation(id, fields.read(), archived);
+    return flow.submit(
+        fields.form(),
+        options -> organisationService.execute(user(), command, options),
+        saved -> confirm(saved, confirmation));
   }
 
-  private Response addContact(DirectoryView view, String id, OrganisationFields fields) {
-    List<FieldError> incomplete = fields.contact().validateRequired();
-    if (!incomplete.isEmpty()) {
-      return showDetails(422, view, id, fields.form(), incomplete);
-    }
-    return OutcomePage.of(
-        execute(
-            view.caller(),
-            new OrganisationCommand.AddContact(
-                id, fields.contact().read().orElseThrow(), !hasMailServer()),
-            fields.form()),
-        saved -> confirm(saved, "Contact added."),
-        (status, reasons) ->
-            showDetails(status, view, id, fields.form(), toErrors(reasons, fields)));
+  private Response addContact(FormFlow flow, String id, OrganisationContactFields contact) {
+    return flow.controls(contact.requiredControls())
+        .submit(
+            contact.form(),
+            options ->
+                organisationService.execute(
+                    user(),
+                    new OrganisationCommand.AddContact(
+                        id, contact.read().orElseThrow(), !email.hasServer()),
+                    options),
+            saved -> confirm(saved, "Contact added."));
   }
 
   /**
    * Answers with the page rather than a redirect, because an invitation link is shown only once.
    */
   private Response confirm(OrganisationService.Saved saved, String confirmation) {
-    DirectoryView view = open();
-    Organisation organisation = view.find(saved.organisation()).orElseThrow();
-    return PageResponses.show(
-        "organisations/organisation.vm",
-        subpage(view.caller(), organisation.displayName())
-            .withBanner(
-                confirmation + saved.contact().map(contact -> " " + describe(contact)).orElse("")),
-        OrganisationPage.of(
-            view,
-            organisation,
-            FormData.empty(),
-            List.of(),
-            saved
-                .contact()
-                .flatMap(EnrolledContact::link)
-                .map(link -> InvitationLinkPage.of(link, request))
-                .stream()
-                .toList()));
+    String banner =
+        confirmation + saved.contact().map(contact -> " " + describe(contact)).orElse("");
+    List<InvitationLinkPage> links =
+        saved.contact().flatMap(EnrolledContact::link).stream()
+            .map(link -> InvitationLinkPage.of(link, request))
+            .toList();
+    return showDetails(open(), saved.organisation(), banner, links);
+  }
+
+  private static Response showDetails(
+      DirectoryView view, String id, String banner, List<InvitationLinkPage> links) {
+    Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
+    return detailsFlow(view, organisation, banner, links)
+        .show(OrganisationPage.withStored(organisation, FormData.empty()));
+  }
+
+  private static FormFlow detailsFlow(
+      DirectoryView view,
+      Organisation organisation,
+      String banner,
+      List<InvitationLinkPage> links) {
+    Page layout = subpage(view.caller(), organisation.displayName()).withBanner(banner);
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "organisations/organisation.vm",
+                layout,
+                OrganisationPage.of(view, organisation, links)));
   }
 
   private static String describe(EnrolledContact contact) {
@@ -215,50 +205,9 @@ public class OrganisationsController extends AbstractController {
         + " with that email address, so no new invitation was sent.";
   }
 
-  private Outcome<OrganisationService.Saved> execute(
-      Caller caller, OrganisationCommand command, FormData form) {
-    CommandOptions options =
-        new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
-    return organisationService.execute(caller.user(), command, options);
-  }
-
-  private static List<FieldError> toErrors(List<Reason> reasons, OrganisationFields fields) {
-    return reasons.stream()
-        .map(reason -> FieldError.of(reason, fields.control(reason.field().orElse(""))))
-        .toList();
-  }
-
-  private Response showAddForm(int status, Caller caller, FormData form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "organisations/add.vm",
-        subpage(caller, "Add an organisation").failing(!errors.isEmpty()),
-        new AddOrganisationPage(
-            url(caller) + "/add",
-            url(caller),
-            new OrganisationFields("", form).inputs(caller.framework(), "", errors),
-            UUID.randomUUID().toString(),
-            ErrorSummary.of(errors)));
-  }
-
-  private Response showDetails(
-      int status, DirectoryView view, String id, FormData form, List<FieldError> errors) {
-    Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
-        "organisations/organisation.vm",
-        subpage(view.caller(), organisation.displayName()).failing(!errors.isEmpty()),
-        OrganisationPage.of(view, organisation, form, errors, List.of()));
-  }
-
   private static Page subpage(Caller caller, String title) {
     return Page.of(caller, MenuSection.PEOPLE, title)
         .withBreadcrumbs(Link.to("Organisations", url(caller)));
-  }
-
-  private boolean hasMailServer() {
-    return email.hasServer();
   }
 
   private DirectoryView open() {
@@ -266,8 +215,8 @@ public class OrganisationsController extends AbstractController {
   }
 
   private DirectoryView openToChange() {
-    return Optional.of(open())
-        .filter(view -> view.caller().inBusinessUnit())
-        .orElseThrow(NotFoundException::new);
+    DirectoryView view = open();
+    require(view.canManage());
+    return view;
   }
 }

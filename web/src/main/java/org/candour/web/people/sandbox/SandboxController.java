@@ -10,13 +10,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.sandbox.SandboxService;
 import org.candour.application.people.sandbox.SandboxState;
 import org.candour.application.policy.DraftService;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.RateLimit;
@@ -27,9 +25,9 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public class SandboxController extends AbstractController {
   private static final int WEEK = 7;
 
-  @Inject SandboxService sandboxing;
+  @Inject SandboxService sandboxService;
   @Inject DraftService draftService;
 
   @Context
@@ -59,22 +57,22 @@ public class SandboxController extends AbstractController {
           Page.plain("Practice area"),
           SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
     }
-    return showLaunchPage(200, caller(), List.of(), FlashMessage.textFor(done));
+    return launchFlow(caller(), FlashMessage.textFor(done)).show();
   }
 
-  private Response showLaunchPage(int status, Caller caller, List<Reason> errors, String done) {
-    return PageResponses.show(
-        status,
-        "sandbox/outside.vm",
+  private FormFlow launchFlow(Caller caller, String banner) {
+    Page layout =
         Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area")
-            .failing(!errors.isEmpty())
-            .withBanner(done),
-        SandboxLaunchPage.of(
-            Urls.of("p", partnership),
-            sandboxing.of(caller.user().partnership()),
-            draftService.open(caller.user()).filter(draft -> caller.inBusinessUnit()),
-            caller.inBusinessUnit(),
-            errors.stream().map(reason -> FieldError.of(reason, "")).toList()));
+            .withBanner(banner);
+    return FormFlow.of(form -> new FormPage("sandbox/outside.vm", layout, launchPage(caller)));
+  }
+
+  private SandboxLaunchPage launchPage(Caller caller) {
+    return SandboxLaunchPage.of(
+        Urls.of("p", partnership),
+        sandboxService.of(caller.user().partnership()),
+        draftService.open(caller.user()).filter(draft -> caller.canManageSettings()),
+        caller.canManageSettings());
   }
 
   @POST
@@ -86,11 +84,13 @@ public class SandboxController extends AbstractController {
     PartnershipId sandbox = new PartnershipId(partnership);
     SandboxState state = currentSandbox().get();
     switch (formData.text("go")) {
-      case "day" -> sandboxing.advanceClock(sandbox, 1);
-      case "week" -> sandboxing.advanceClock(sandbox, WEEK);
-      case "next" -> sandboxing.advanceToNextDeadline(state);
+      case "day" -> sandboxService.advanceClock(sandbox, 1);
+      case "week" -> sandboxService.advanceClock(sandbox, WEEK);
+      case "next" -> sandboxService.advanceToNextDeadline(state);
       default ->
-          formData.person("plays").ifPresent(plays -> sandboxing.actAs(sandbox, realUser(), plays));
+          formData
+              .person("plays")
+              .ifPresent(plays -> sandboxService.actAs(sandbox, realUser(), plays));
     }
     return PageResponses.redirectTo(work(sandbox));
   }
@@ -99,15 +99,19 @@ public class SandboxController extends AbstractController {
   private Response openOrClose(Caller caller, FormData formData) {
     if (formData.text("go").equals("close")) {
       String url = Urls.of("p", partnership, "sandbox");
-      return sandboxing.close(caller)
+      return sandboxService.close(caller)
           ? PageResponses.redirectTo(url, FlashMessage.SANDBOX_CLOSED)
           : PageResponses.redirectTo(url);
     }
     String draft = formData.text("draft");
-    return OutcomePage.of(
-        draft.isEmpty() ? sandboxing.begin(caller) : sandboxing.begin(caller, draft),
-        sandbox -> PageResponses.redirectTo(Urls.of("p", sandbox.value(), "sandbox")),
-        (status, reasons) -> showLaunchPage(status, caller, reasons, ""));
+    return launchFlow(caller, "")
+        .submit(
+            formData,
+            options ->
+                draft.isEmpty()
+                    ? sandboxService.begin(caller)
+                    : sandboxService.begin(caller, draft),
+            sandbox -> PageResponses.redirectTo(Urls.of("p", sandbox.value(), "sandbox")));
   }
 
   private PersonId realUser() {
@@ -115,8 +119,7 @@ public class SandboxController extends AbstractController {
   }
 
   private Optional<SandboxState> currentSandbox() {
-    return Optional.ofNullable(request.getAttribute(SandboxBanner.OF_REQUEST))
-        .map(SandboxState.class::cast);
+    return SandboxBanner.state(request);
   }
 
   private static String work(PartnershipId sandbox) {

@@ -31,7 +31,7 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
   /** The request attribute that holds the real user. */
   static final String PERSON = "org.candour.sandbox.person";
 
-  @Inject SandboxService sandboxing;
+  @Inject SandboxService sandboxService;
 
   @Context
   @SuppressWarnings("NullAway.Init")
@@ -45,7 +45,7 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
       return;
     }
     PersonId person = new PersonId(security.getUserPrincipal().getName());
-    Optional<SandboxState> found = sandboxing.enter(sandbox.get(), person);
+    Optional<SandboxState> found = sandboxService.enter(sandbox.get(), person);
     found.ifPresent(
         state -> {
           http.setAttribute(SandboxBanner.OF_REQUEST, state);
@@ -66,7 +66,7 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
       return Optional.ofNullable(named)
           .map(all -> new PartnershipId(all.get(0)))
           .filter(SandboxId::isSandbox);
-    } catch (IllegalArgumentException notOne) {
+    } catch (IllegalArgumentException malformed) {
       return Optional.empty();
     }
   }

@@ -1,14 +1,11 @@
 package org.candour.web.people.sandbox;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.admin.SandboxPolicyRef;
 import org.candour.application.common.store.admin.SandboxRow;
 import org.candour.application.people.sandbox.SandboxState;
 import org.candour.application.policy.DraftView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the page on which a partnership manages its sandbox.
@@ -27,15 +24,10 @@ public record SandboxLaunchPage(
     boolean changed,
     String draft,
     String checks,
-    boolean canOpen,
-    ErrorSummary errors) {
+    boolean canOpen) {
 
   static SandboxLaunchPage of(
-      String base,
-      Optional<SandboxRow> sandbox,
-      Optional<DraftView> draft,
-      boolean canOpen,
-      List<FieldError> errors) {
+      String base, Optional<SandboxRow> sandbox, Optional<DraftView> draft, boolean canOpen) {
     return new SandboxLaunchPage(
         base + "/sandbox",
         sandbox.map(sandboxRow -> Urls.of("p", sandboxRow.sandbox().value(), "work")).orElse(""),
@@ -46,8 +38,7 @@ public record SandboxLaunchPage(
             .isPresent(),
         draft.map(draftView -> draftView.draft().id()).orElse(""),
         base + "/policy/draft/checks",
-        canOpen,
-        ErrorSummary.of(errors));
+        canOpen);
   }
 
   private static boolean isOlder(SandboxPolicyRef text, Optional<DraftView> draft) {

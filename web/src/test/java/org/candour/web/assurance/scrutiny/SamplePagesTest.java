@@ -1,5 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,20 +11,26 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.assurance.scrutiny.SampleView.Repeated;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.form.Option;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
+import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -114,18 +121,21 @@ class SamplePagesTest {
         "scrutiny/sample.vm", ScrutinyUrls.page(caller, "Sample"), SamplePage.of(sample, caller));
   }
 
-  private static String list(SampleForm form, List<SampleView.Row> rows, List<FieldError> errors) {
-    return TestPageRenderer.page(
-        "scrutiny/samples.vm",
-        ScrutinyUrls.page(form.caller(), "Samples"),
-        SamplesPage.of(rows, form, errors));
+  private static FormFlow flow(Caller caller, List<SampleView.Row> rows) {
+    return new SampleForm(caller.framework())
+        .flow(
+            form ->
+                new FormPage(
+                    "scrutiny/samples.vm",
+                    ScrutinyUrls.page(caller, "Samples"),
+                    SamplesPage.of(rows, caller)));
   }
 
-  private static SampleForm begun(boolean scrutinises) {
-    return new SampleForm(caller(scenes(), scrutinises), FormData.empty(), TODAY, true);
+  private static String list(Caller caller, List<SampleView.Row> rows) {
+    return TestPageRenderer.html(flow(caller, rows).show(SampleForm.defaults(TODAY)));
   }
 
-  private static SampleForm sent(String... pairs) {
+  private static FormData sent(String... pairs) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     String[] usual = {
       "from-day",
@@ -153,11 +163,16 @@ class SamplePagesTest {
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return new SampleForm(caller(scenes(), true), new FormData(form), TODAY, false);
+    return new FormData(form);
   }
 
-  private static List<String> messages(SampleForm form) {
-    return form.errors().stream().map(w -> w.control() + ": " + w.reason().message()).toList();
+  private static List<String> messages(FormData data) {
+    FormFlow flow = flow(caller(scenes(), true), List.of());
+    PageModel page = (PageModel) flow.ifValid(data, flow::show).getEntity();
+    FormView form = (FormView) Objects.requireNonNull(page.variables().get("form"));
+    return form.errors().stream()
+        .map(error -> error.control() + ": " + error.reason().message())
+        .toList();
   }
 
   @Nested
@@ -165,26 +180,26 @@ class SamplePagesTest {
     @ParameterizedTest
     @MethodSource("org.candour.web.CasePageFixture#sample")
     void offers_the_kinds_of_review_of_the_partnership(CasePageFixture scenes) {
-      SampleForm form = new SampleForm(caller(scenes, true), FormData.empty(), TODAY, true);
-      List<String> kinds = form.kinds().stream().map(k -> k.value()).toList();
+      SampleForm form = new SampleForm(scenes.framework);
+      List<String> kinds = form.kinds().stream().map(Option::id).toList();
       assertEquals("", kinds.get(0));
       assertTrue(kinds.contains(scenes.type.concept()), kinds::toString);
-      assertTrue(list(form, List.of(), List.of()).contains("All types of review"));
+      assertTrue(list(caller(scenes, true), List.of()).contains("All types of review"));
     }
 
     @Test
     void defaults_to_the_last_year_and_a_random_seed() {
-      SampleForm form = begun(true);
-      assertEquals(
-          "17 3 2025", form.from().day() + " " + form.from().month() + " " + form.from().year());
-      assertTrue(form.seed().matches("[1-9][0-9]{7}"), form.seed());
-      assertNotEquals(form.seed(), form.seed());
-      assertTrue(list(form, List.of(), List.of()).contains("No samples have been chosen yet"));
+      FormData defaults = SampleForm.defaults(TODAY);
+      assertEquals(new Question.Parts("17", "3", "2025", ""), Question.Parts.of("from", defaults));
+      assertThat(defaults.text("seed")).matches("[1-9][0-9]{7}");
+      assertNotEquals(defaults.text("seed"), SampleForm.defaults(TODAY).text("seed"));
+      assertTrue(
+          list(caller(scenes(), true), List.of()).contains("No samples have been chosen yet"));
     }
 
     @Test
     void is_hidden_from_the_business_unit_which_sees_what_was_drawn() {
-      String html = list(begun(false), List.of(row(7, 23)), List.of());
+      String html = list(caller(scenes(), false), List.of(row(7, 23)));
       assertFalse(html.contains("name=\"seed\""));
       assertTrue(html.contains("Sample of 7 cases"));
       assertTrue(html.contains("/scrutiny/samples/14\""));
@@ -193,18 +208,19 @@ class SamplePagesTest {
 
     @Test
     void lists_what_was_drawn_without_the_numbers_that_are_not_shown() {
-      String html = list(begun(false), List.of(row(7, 23), withheldRow()), List.of());
+      String html = list(caller(scenes(), false), List.of(row(7, 23), withheldRow()));
       assertTrue(html.contains("Some figures for these samples are hidden"), html);
       assertTrue(html.contains("Sample of cases<"), html);
       assertTrue(html.contains("Number of cases: not available to you"), html);
-      String all = list(begun(false), List.of(row(7, 23)), List.of());
+      String all = list(caller(scenes(), false), List.of(row(7, 23)));
       assertFalse(all.contains("not available to you"), all);
     }
 
     @Test
     void builds_the_draw_command() {
-      SampleForm form = sent("concept", scenes().type.concept());
-      assertEquals(List.of(), form.errors());
+      SampleForm form = new SampleForm(scenes().framework);
+      FormData data = sent("concept", scenes().type.concept());
+      assertEquals(List.of(), messages(data));
       assertEquals(
           new SamplingCommand.DrawSample(
               new SamplingFrame(
@@ -213,8 +229,8 @@ class SamplePagesTest {
                   Optional.of(scenes().type.concept())),
               7,
               "48213377"),
-          form.command());
-      assertEquals(Optional.empty(), sent().command().frame().concept());
+          form.command(data));
+      assertEquals(Optional.empty(), form.command(sent()).frame().concept());
     }
 
     @ParameterizedTest
@@ -244,9 +260,11 @@ class SamplePagesTest {
 
     @Test
     void keeps_what_was_typed_and_shows_what_the_engine_says() {
-      SampleForm form = sent("seed", "my-seed-1");
-      FieldError nothing = form.errors(Reason.integrity("to", "There is nothing to draw from."));
-      String html = list(form, List.of(), List.of(nothing));
+      String html =
+          TestPageRenderer.refused(
+              flow(caller(scenes(), true), List.of()),
+              sent("seed", "my-seed-1"),
+              Reason.integrity("to", "There is nothing to draw from."));
       assertTrue(html.contains("value=\"my-seed-1\""));
       assertTrue(html.contains("<a href=\"#to\">There is nothing to draw from.</a>"), html);
     }

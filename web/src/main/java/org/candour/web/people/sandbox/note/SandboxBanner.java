@@ -32,26 +32,24 @@ public record SandboxBanner(
 
   /** Returns the banner for a request. */
   public static SandboxBanner of(HttpServletRequest request) {
-    return state(request)
-        .map(
-            sandboxState ->
-                new SandboxBanner(
-                    true,
-                    LondonTime.format(LondonTime.dayOf(sandboxState.now()))
-                        + ", "
-                        + LondonTime.formatTime(sandboxState.now()),
-                    SandboxState.describe(sandboxState.policySource()),
-                    sandboxState
-                        .plays()
-                        .flatMap(
-                            person ->
-                                sandboxState.people().stream()
-                                    .filter(personRow -> personRow.person().equals(person))
-                                    .map(PersonRow::name)
-                                    .findFirst())
-                        .orElse("not acting as anyone yet"),
-                    "/p/" + sandboxState.sandbox().value() + "/sandbox"))
-        .orElse(NONE);
+    return state(request).map(SandboxBanner::describing).orElse(NONE);
+  }
+
+  private static SandboxBanner describing(SandboxState state) {
+    String persona =
+        state.people().stream()
+            .filter(row -> state.plays().equals(Optional.of(row.person())))
+            .map(PersonRow::name)
+            .findFirst()
+            .orElse("not acting as anyone yet");
+    return new SandboxBanner(
+        true,
+        LondonTime.format(LondonTime.dayOf(state.now()))
+            + ", "
+            + LondonTime.formatTime(state.now()),
+        SandboxState.describe(state.policySource()),
+        persona,
+        "/p/" + state.sandbox().value() + "/sandbox");
   }
 
   /** Returns how far the sandbox's clock is ahead of the given time. */
