@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class PageSession {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Pattern FORM =
-      Pattern.compile("(?s)<form method=\"post\" action=\"([^\"]+)\">.*?</form>");
+      Pattern.compile("(?s)<form method=\"post\" action=\"([^\"]+)\"[^>]*>.*?</form>");
   private static final Pattern HIDDEN =
       Pattern.compile("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"");
 

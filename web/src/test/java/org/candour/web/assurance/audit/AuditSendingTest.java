@@ -10,12 +10,18 @@ import java.util.Set;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.audit.AuditFields;
 import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.Test;
 
 class AuditSendingTest {
@@ -73,5 +79,30 @@ class AuditSendingTest {
         new ProgressEvent.StepDone(
             "review-1", "sent", Optional.empty(), Optional.empty(), Map.of()));
     assertThat(fixture.seenBy(contact).history().toString()).contains("Sam Reed");
+  }
+
+  @Test
+  void the_questions_form_starts_with_the_stored_questions() {
+    CaseView matter = auditWithSubject("dudley").view();
+    AuditView view =
+        new AuditView(
+            matter,
+            matter.assessment().matter().orElseThrow(),
+            AuditView.auditIn(matter).orElseThrow(),
+            true,
+            List.of(),
+            true);
+    FormPage page =
+        new FormPage(
+            "audit/questions.vm",
+            Page.plain("Questions"),
+            AuditQuestionsPage.of(view, List.of(new Option("A-1", "Earlier"))));
+    FormFlow flow = FormFlow.of(form -> page).controls(AuditQuestionsPage.controls(view));
+    FormData stored = AuditQuestionsPage.withStored(view, FormData.empty());
+
+    assertThat(TestPageRenderer.html(flow.show(stored)))
+        .contains("name=\"text-new.1\"", "<option value=\"GRADED\" selected>", "improved outcomes");
+    assertThat(TestPageRenderer.submitted(flow, stored.with("position-new.1", "x")))
+        .contains("href=\"#position-new.1\"");
   }
 }

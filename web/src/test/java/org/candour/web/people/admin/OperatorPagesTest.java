@@ -1,15 +1,18 @@
 package org.candour.web.people.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.people.admin.InvitationLinkService.InvitationDetails;
 import org.candour.application.people.admin.InvitationLinkService.Standing;
 import org.candour.application.people.admin.TenantSummary;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
@@ -65,5 +68,28 @@ class OperatorPagesTest {
     String html = TestPageRenderer.page("admin/join.vm", Page.plain(page.title()), page);
     assertTrue(html.contains(page.guidance()), html);
     assertTrue(open == html.contains("I am Jo Hartley"), html);
+  }
+
+  @Test
+  void ask_only_for_choices_that_have_several_options() {
+    NewPartnershipForm.View view =
+        new NewPartnershipForm.View(
+            Map.of("england", "England"),
+            new YamlPolicyTexts().templates(),
+            Map.of("council", "Council", "police", "Police"),
+            Map.of("manager", "Manager"));
+    assertThat(TestPageRenderer.page("admin/open.vm", Page.plain("Create"), view))
+        .contains("id=\"template-2\"", "id=\"agency-2\"")
+        .doesNotContain("name=\"region\"", "name=\"post\"");
+  }
+
+  @Test
+  void offer_to_reopen_a_closed_partnership() {
+    assertThat(
+            TestPageRenderer.page(
+                "admin/closing.vm",
+                Page.plain("Reopen"),
+                new ClosePartnershipPage("north", "North", true)))
+        .contains("action=\"/operator/partnerships/north/closing\"", "name=\"close\" value=\"no\"");
   }
 }
