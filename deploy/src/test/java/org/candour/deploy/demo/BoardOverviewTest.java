@@ -70,7 +70,7 @@ class BoardOverviewTest {
   void charts_each_live_review_against_its_target() {
     BoardOverview overview = view(MK, "2026-04");
 
-    assertThat(overview.liveReviews().rows())
+    assertThat(overview.topics().liveReviews().rows())
         .hasSize(1)
         .allMatch(row -> row.get(0).startsWith("MK-") && !row.get(3).equals("Not set"));
     assertThat(page(overview))
@@ -81,7 +81,7 @@ class BoardOverviewTest {
             "numbers are exact");
     assertThat(page(view(MEMBER, "2026-04")))
         .contains("Fewer than 5 full reviews are under way")
-        .doesNotContain(overview.liveReviews().rows().get(0).get(0));
+        .doesNotContain(overview.topics().liveReviews().rows().get(0).get(0));
   }
 
   @Test
@@ -90,6 +90,7 @@ class BoardOverviewTest {
 
     assertThat(
             view(user("mk-together", "imran-qureshi"), "2015-04")
+                .topics()
                 .timeliness()
                 .toSvg()
                 .orElseThrow()
@@ -106,12 +107,12 @@ class BoardOverviewTest {
   @Test
   void withholds_a_total_that_exceeds_the_annual_reports_by_one_child() {
     fixture.importReviews(MK, 6, "child-rapid-review", "lcspr", LocalDate.of(2005, 5, 5));
-    assertThat(view(MEMBER, "2005-04").themes().rows())
+    assertThat(view(MEMBER, "2005-04").topics().themes().rows())
         .containsExactly(List.of("Information sharing", "0", "0", "6"));
 
     fixture.importReviews(MK, 1, "child-death-review", "found", LocalDate.of(2005, 5, 5));
-    assertThat(view(MEMBER, "2005-04").themes().rows()).isEmpty();
-    assertThat(view(MK, "2005-04").themes().rows())
+    assertThat(view(MEMBER, "2005-04").topics().themes().rows()).isEmpty();
+    assertThat(view(MK, "2005-04").topics().themes().rows())
         .containsExactly(List.of("Information sharing", "0", "0", "7"));
   }
 
@@ -157,8 +158,8 @@ class BoardOverviewTest {
         unit, 2, firstType(unit), "", LocalDate.of(2025, 9, 1), ActionSummary.Status.IN_PROGRESS);
 
     BoardOverview overview = view(chair, "2026-04");
-    assertThat(overview.actions().headline()).endsWith("owns all 2 overdue actions");
-    assertThat(overview.themes().headline()).contains("came up in 2 reviews");
+    assertThat(overview.topics().actions().headline()).endsWith("owns all 2 overdue actions");
+    assertThat(overview.topics().themes().headline()).contains("came up in 2 reviews");
     assertThat(page(overview) + page(view(chair, "2025-04")))
         .contains("2 overdue actions")
         .doesNotContain("OLD-", "/history", "See the actions");

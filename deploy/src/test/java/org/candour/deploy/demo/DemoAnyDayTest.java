@@ -69,8 +69,14 @@ class DemoAnyDayTest {
     assertThat(overview.sparse()).isFalse();
     // timeliness counts one year's decisions, and there are none on its first day
     Optional<String> lastYear = Optional.of(overview.year().previous().id());
-    Chart timeliness = casework.boardOverview().view(MANAGER, lastYear).orElseThrow().timeliness();
-    assertThat(List.of(overview.liveReviews(), overview.actions(), overview.themes(), timeliness))
+    Chart timeliness =
+        casework.boardOverview().view(MANAGER, lastYear).orElseThrow().topics().timeliness();
+    assertThat(
+            List.of(
+                overview.topics().liveReviews(),
+                overview.topics().actions(),
+                overview.topics().themes(),
+                timeliness))
         .allSatisfy(chart -> assertThat(chart.rows()).as(chart.topic()).isNotEmpty());
   }
 

@@ -51,7 +51,6 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.reports.ReportTask;
-import org.candour.web.common.form.FormData;
 import org.candour.web.reporting.periodreports.PeriodReportPage;
 import org.candour.web.reporting.periodreports.ReportListPage;
 import org.candour.web.reporting.periodreports.SectionPage;
@@ -248,12 +247,7 @@ class PeriodReportTest {
                 own.caller(),
                 "periodreports/section.vm",
                 SectionPage.of(
-                    own,
-                    own.sections().get(0),
-                    reports.authors(teacher, key, "education"),
-                    FormData.empty(),
-                    false,
-                    List.of())))
+                    own, own.sections().get(0), reports.authors(teacher, key, "education"), false)))
         .contains("Requested from Nina Calloway")
         .doesNotContain("Request this section");
 
@@ -680,7 +674,6 @@ class PeriodReportTest {
   }
 
   private static String page(PeriodReportView report) {
-    return fixture.render(
-        report.caller(), "periodreports/report.vm", PeriodReportPage.of(report, List.of()));
+    return fixture.render(report.caller(), "periodreports/report.vm", PeriodReportPage.of(report));
   }
 }

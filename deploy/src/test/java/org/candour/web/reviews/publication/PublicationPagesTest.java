@@ -14,7 +14,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -23,6 +22,7 @@ import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,26 +49,36 @@ class PublicationPagesTest {
   }
 
   private String render(String template, Object view) {
+    return render(template, view, FormData.empty());
+  }
+
+  private String render(String template, Object view, FormData data) {
     Page page = CaseHeader.subpage(review.view("mo").caseView(), "Publication");
     return TEMPLATES.render(
-        "publication/" + template, Map.of("page", page, "view", view, "csrf", Page.NO_FORM));
+        "publication/" + template,
+        Map.of(
+            "page",
+            page,
+            "view",
+            view,
+            "form",
+            new FormView(data, List.of(), ""),
+            "csrf",
+            Page.NO_FORM));
   }
 
   private String tab(String person) {
     return render(
         "publication.vm",
-        PublicationPage.of(review.view(person), Optional.empty(), FormData.empty(), List.of()));
+        PublicationPage.of(review.view(person), Optional.empty(), FormView.empty()));
   }
 
   private String prepareForm() {
     CaseView view = review.view("mo").caseView();
     return render(
         "prepare.vm",
-        PrepareReleasePage.of(
-            review.view("mo"),
-            review.release(),
-            PrepareReleasePage.initial(view, review.release()),
-            List.of()));
+        PrepareReleasePage.of(review.view("mo"), review.release()),
+        PrepareReleaseForm.initial(view, review.release()));
   }
 
   private long attachToStep() {
@@ -85,23 +95,31 @@ class PublicationPagesTest {
 
   @Test
   void a_bulletin_asks_for_no_pseudonym_or_reviewer() {
-    assertThat(PrepareReleasePage.fields(true, false, false))
-        .extracting(Field::label)
-        .containsExactly("Title", "Summary");
+    PrepareReleasePage bulletin =
+        new PrepareReleasePage(
+            CaseHeader.of(review.view("mo").caseView(), "/publication"),
+            "Prepare the bulletin",
+            "/action",
+            "/back",
+            List.of(),
+            List.of(),
+            "",
+            List.of(),
+            List.of(),
+            true,
+            false,
+            false);
+
+    assertThat(render("prepare.vm", bulletin))
+        .contains(">Title</label>", ">Summary</label>")
+        .doesNotContain("pseudonym", PublicationEvent.REVIEWER, PublicationEvent.EDITION_NOTE);
   }
 
   @Test
   void the_tab_leads_each_person_through_every_stage() {
     assertThat(tab("mo")).contains("Not started", "Review report signed off", "Needed first");
     long report = review.signedOff("Nia was seven.", "whole");
-    assertThat(
-            render(
-                "prepare.vm",
-                PrepareReleasePage.of(
-                    review.view("mo"),
-                    review.release(),
-                    PrepareReleasePage.initial(review.view("mo").caseView(), review.release()),
-                    List.of())))
+    assertThat(prepareForm())
         .contains("Review report, version 1", "value=\"" + report + "\" checked");
     done(review.prepare("Child A", report));
     assertThat(tab("mo"))
@@ -121,19 +139,14 @@ class PublicationPagesTest {
     done(review.publish(false, "https://www.example.org/a"));
     assertThat(tab("mo"))
         .contains("Prepare a corrected edition", "Keep it public", "until at least 8 June 2027");
-    assertThat(
-            render(
-                "withdraw.vm",
-                WithdrawReleasePage.of(
-                    review.view("mo"), review.release(), FormData.empty(), List.of())))
+    assertThat(render("withdraw.vm", WithdrawReleasePage.of(review.view("mo"), review.release())))
         .contains("You must also have it removed from https://www.example.org/a");
     done(review.withdraw(true));
     assertThat(tab("mo")).contains("Withdrawn urgently by Mo");
     assertThat(
             render(
                 "publications.vm",
-                PublicationsPage.of(
-                    review.publicPage.settings(review.user("mo")).orElseThrow(), List.of())))
+                PublicationsPage.of(review.publicPage.settings(review.user("mo")).orElseThrow())))
         .contains("Turn on the public page", review.reference);
   }
 
@@ -259,7 +272,7 @@ class PublicationPagesTest {
             new CommissionEvent.ReviewerAppointed(
                 PublishingCase.REVIEW, "hire", "author", "commission-1", 101, Map.of()));
 
-    assertThat(PrepareReleasePage.initial(view, review.release()).text(PublicationEvent.REVIEWER))
+    assertThat(PrepareReleaseForm.initial(view, review.release()).text(PublicationEvent.REVIEWER))
         .isEqualTo("Ruth Vale");
   }
 

@@ -104,15 +104,14 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
     OwnRows own = OwnRows.onlyOwn(viewpoint, all.all(), "action");
     Count total = whole.counting().count(all.all());
     Count overdue = whole.counting().breakdown(all.groups()).get(0);
-    return total.withheld()
-        ? own
-        : new OwnRows(
-            own.counting(),
-            true,
-            own.note()
-                + " The whole partnership has "
-                + total.withNoun("action")
-                + (overdue.withheld() ? "." : ", with " + overdue.text() + " overdue."));
+    if (total.withheld()) {
+      return own;
+    }
+    String ending = overdue.withheld() ? "." : ", with " + overdue.text() + " overdue.";
+    return new OwnRows(
+        own.counting(),
+        true,
+        own.note() + " The whole partnership has " + total.withNoun("action") + ending);
   }
 
   /**
@@ -174,13 +173,10 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
     Map.Entry<String, ActionGroups> first = byAgency.entrySet().iterator().next();
     int maximum = first.getValue().overdue().size();
     if (counting.isExact() && 2 * maximum > overdue && !first.getKey().equals(OTHERS)) {
+      String share = maximum == overdue ? "all " : maximum + " of the ";
       return first.getKey()
           + " owns "
-          + (overdue == 1
-              ? "the only overdue action"
-              : (maximum == overdue ? "all " : maximum + " of the ")
-                  + overdue
-                  + " overdue actions");
+          + Plural.choose(overdue, "the only overdue action", share + overdue + " overdue actions");
     }
     return overdue
         + " of "

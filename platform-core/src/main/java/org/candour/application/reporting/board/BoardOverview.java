@@ -31,14 +31,14 @@ public record BoardOverview(
     List<Item> waiting,
     int moreWaiting,
     List<Item> changes,
-    Chart liveReviews,
-    Chart actions,
-    Chart themes,
-    Chart timeliness,
+    Topics topics,
     boolean openActions,
     boolean openImportedActions,
     String coverage,
     boolean sparse) {
+
+  /** The chart of each topic. */
+  public record Topics(Chart liveReviews, Chart actions, Chart themes, Chart timeliness) {}
 
   /** A meeting of a body. */
   public record Meeting(String body, LocalDate day) {}
@@ -51,6 +51,6 @@ public record BoardOverview(
   public record Item(String kind, String title, String detail, String path) {}
 
   public List<Chart> charts() {
-    return List.of(liveReviews, actions, themes, timeliness);
+    return List.of(topics.liveReviews(), topics.actions(), topics.themes(), topics.timeliness());
   }
 }

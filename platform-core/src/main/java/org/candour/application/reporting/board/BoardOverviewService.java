@@ -132,10 +132,11 @@ public record BoardOverviewService(QueryRunner queries) {
             .toList(),
         Math.max(0, decisions.size() - MAX_DECISIONS),
         items.changes(),
-        new LiveReviewChart(request, today).chart(),
-        new ActionChart(request.caller().framework().register(), atEnd, year).chart(),
-        new ThemeChart(new ThemeIndex(request), atEnd, year).chart(),
-        new TimelinessChart(atEnd, year, request.data().calendar()).chart(),
+        new BoardOverview.Topics(
+            new LiveReviewChart(request, today).chart(),
+            new ActionChart(request.caller().framework().register(), atEnd, year).chart(),
+            new ThemeChart(new ThemeIndex(request), atEnd, year).chart(),
+            new TimelinessChart(atEnd, year, request.data().calendar()).chart()),
         items.hasOpenActions(false),
         items.hasOpenActions(true),
         coverage(summaries, purpose),
@@ -175,13 +176,16 @@ public record BoardOverviewService(QueryRunner queries) {
           + SmallNumbers.NOTE
           + " Any case in which the author of this paper has a conflict of interest is not counted.";
     }
-    return scope
-        + (summaries.mayOpenAll(summaries.counted())
-            ? "You can open every case counted, so numbers are exact. "
-            : summaries.counted().stream().allMatch(summaries::maySee)
-                ? "You can open every live case counted, so numbers are exact. "
-                : "Numbers are exact only where you can see every review counted. ")
-        + Viewpoint.CONFLICTS;
+    return scope + exactness(summaries) + Viewpoint.CONFLICTS;
+  }
+
+  private static String exactness(ReviewSummaries summaries) {
+    if (summaries.mayOpenAll(summaries.counted())) {
+      return "You can open every case counted, so numbers are exact. ";
+    }
+    return summaries.counted().stream().allMatch(summaries::maySee)
+        ? "You can open every live case counted, so numbers are exact. "
+        : "Numbers are exact only where you can see every review counted. ";
   }
 
   private static GeneratedPaper paper(

@@ -23,6 +23,7 @@ import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -171,9 +172,14 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
         phases.get(phases.size() - 1).name(),
         parts,
         target.stream().mapToDouble(due -> months(row.day(), due)).findFirst(),
-        over <= 0
-            ? ""
-            : (over < 14 ? Plural.count(over, "day") : Plural.count(over / 7, "week")) + " over");
+        overrun(over));
+  }
+
+  private static String overrun(long days) {
+    if (days <= 0) {
+      return "";
+    }
+    return (days < 14 ? Plural.count(days, "day") : Plural.count(days / 7, "week")) + " over";
   }
 
   /** Returns the phases reached since the decision, each from the day that its step opened. */
@@ -182,36 +188,30 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
     Optional<ReviewStatus> review =
         Optional.ofNullable(cases.get(row.review().subject()))
             .flatMap(assessment -> assessment.review(row.review().review()));
-    review.stream()
-        .flatMap(
-            status ->
-                status.steps().stream()
-                    .filter(
-                        step ->
-                            step.state() != StepStatus.State.WAITS
-                                && step.state() != StepStatus.State.NOT_ASKED)
-                    .flatMap(
-                        step ->
-                            step
-                                .step()
-                                .labels()
-                                .phase()
-                                .map(
-                                    name ->
-                                        new Phase(
-                                            shortName(name),
-                                            status.waitingSince(
-                                                step.step(), step.step().owner().code())))
-                                .stream()))
-        .filter(phase -> !phase.from().isBefore(row.day()) && !phase.from().isAfter(today()))
-        .sorted(Comparator.comparing(Phase::from))
-        .forEachOrdered(
-            phase -> {
-              if (!phase.name().equals(phases.get(phases.size() - 1).name())) {
-                phases.add(phase);
-              }
-            });
+    List<Phase> reached =
+        review.stream()
+            .flatMap(
+                status -> status.steps().stream().flatMap(step -> phaseOf(status, step).stream()))
+            .filter(phase -> !phase.from().isBefore(row.day()) && !phase.from().isAfter(today()))
+            .sorted(Comparator.comparing(Phase::from))
+            .toList();
+    for (Phase phase : reached) {
+      if (!phase.name().equals(phases.get(phases.size() - 1).name())) {
+        phases.add(phase);
+      }
+    }
     return phases;
+  }
+
+  /** Empty if the step has not opened, or names no phase. */
+  private static Optional<Phase> phaseOf(ReviewStatus review, StepStatus status) {
+    if (status.state() == StepStatus.State.WAITS || status.state() == StepStatus.State.NOT_ASKED) {
+      return Optional.empty();
+    }
+    Step step = status.step();
+    return step.labels()
+        .phase()
+        .map(name -> new Phase(shortName(name), review.waitingSince(step, step.owner().code())));
   }
 
   /** A phase is usually named after its review, as in "Full review, drafting". */

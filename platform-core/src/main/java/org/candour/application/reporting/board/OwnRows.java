@@ -18,13 +18,9 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
       return onlyOwn(viewpoint, all, noun);
     }
     String unopened = SmallNumbers.PROTECTED.count(whole.unopened()).withNoun(noun);
-    return new OwnRows(
-        whole,
-        false,
-        whole.isExact()
-            ? ""
-            : (whole.unopened() == 0 ? "" : "This includes " + unopened + " that you cannot open. ")
-                + SmallNumbers.NOTE);
+    String inclusion =
+        whole.unopened() == 0 ? "" : "This includes " + unopened + " that you cannot open. ";
+    return new OwnRows(whole, false, whole.isExact() ? "" : inclusion + SmallNumbers.NOTE);
   }
 
   /** Counts only the rows that the reader may see one by one. */

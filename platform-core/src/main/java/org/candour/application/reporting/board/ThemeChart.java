@@ -46,16 +46,12 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
     List<Map<String, List<CountedRow>>> found =
         years.stream().map(period -> index.in(period, viewpoint.reviews())).toList();
     Map<List<String>, CountedRow> reviews = new LinkedHashMap<>();
-    found.forEach(
-        themes ->
-            themes
-                .values()
-                .forEach(
-                    rows ->
-                        rows.forEach(
-                            row ->
-                                reviews.putIfAbsent(
-                                    List.of(row.review().subject(), row.review().review()), row))));
+    found.stream()
+        .flatMap(themes -> themes.values().stream())
+        .flatMap(List::stream)
+        .forEachOrdered(
+            row ->
+                reviews.putIfAbsent(List.of(row.review().subject(), row.review().review()), row));
     if (reviews.isEmpty()) {
       return Chart.empty(TOPIC, "No themes have been recorded in the last 3 years", "");
     }
@@ -65,19 +61,7 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
             .flatMap(themes -> themes.keySet().stream())
             .distinct()
             .sorted()
-            .map(
-                theme ->
-                    new Line(
-                        theme,
-                        found.stream()
-                            .map(
-                                themes ->
-                                    own.counting()
-                                        .count(
-                                            CountedRow.matching(
-                                                themes.getOrDefault(theme, List.of()),
-                                                own::includes)))
-                            .toList()))
+            .map(theme -> line(theme, found, own))
             .sorted(
                 Comparator.comparingLong(Line::total).thenComparingLong(Line::latest).reversed())
             .toList();
@@ -115,6 +99,16 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
         ("Number of reviews with each of the most common themes. A review can have several. "
                 + own.note())
             .strip());
+  }
+
+  private static Line line(String theme, List<Map<String, List<CountedRow>>> years, OwnRows own) {
+    List<Count> counts =
+        years.stream()
+            .map(
+                themes -> CountedRow.matching(themes.getOrDefault(theme, List.of()), own::includes))
+            .map(own.counting()::count)
+            .toList();
+    return new Line(theme, counts);
   }
 
   /** Names the most common themes, of which there are none if withholding hides the order. */

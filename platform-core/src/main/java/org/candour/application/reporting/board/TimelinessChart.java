@@ -93,10 +93,10 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
         note);
   }
 
-  private String leftOut(List<CountedRow> rows, String noun, String what) {
+  private String leftOut(List<CountedRow> rows, String noun, String qualifier) {
     return rows.isEmpty()
         ? ""
-        : " Not counted: " + viewpoint.counting(rows).count(rows).withNoun(noun) + what + ".";
+        : " Not counted: " + viewpoint.counting(rows).count(rows).withNoun(noun) + qualifier + ".";
   }
 
   /** Each type of review has its own lane, unless they all have the same limit. */

@@ -130,32 +130,30 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
         .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
-        .map(
-            step -> {
-              boolean signOff =
-                  step.questions().stream().anyMatch(ask -> ask.document().signsOff().isPresent());
-              int made = review.recommendations().size();
-              String detail =
-                  review
-                          .position()
-                          .map(ReviewSummary.Position::phase)
-                          .filter(phase -> review.kind() != ReviewSummary.Kind.MATTER)
-                          .orElse(review.typeName())
-                      + "."
-                      + (signOff && made > 0
-                          ? " It makes " + Plural.count(made, "recommendation") + "."
-                          : "")
-                      + task.dueAt()
-                          .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
-                          .orElse("");
-              return new Decision(
-                  step.owner().code(),
-                  new BoardOverview.Item(
-                      signOff ? "To sign off" : "To decide",
-                      review.reference() + ": " + Sentence.uncapitalise(task.name()),
-                      detail,
-                      review.path()));
-            });
+        .map(step -> new Decision(step.owner().code(), item(review, task, step)));
+  }
+
+  private static BoardOverview.Item item(ReviewSummary review, OpenTaskRow task, Step step) {
+    boolean signOff =
+        step.questions().stream().anyMatch(question -> question.document().signsOff().isPresent());
+    String phase =
+        review
+            .position()
+            .filter(position -> review.kind() != ReviewSummary.Kind.MATTER)
+            .map(ReviewSummary.Position::phase)
+            .orElse(review.typeName());
+    int count = review.recommendations().size();
+    String recommendations =
+        signOff && count > 0 ? " It makes " + Plural.count(count, "recommendation") + "." : "";
+    String deadline =
+        task.dueAt()
+            .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
+            .orElse("");
+    return new BoardOverview.Item(
+        signOff ? "To sign off" : "To decide",
+        review.reference() + ": " + Sentence.uncapitalise(task.name()),
+        phase + "." + recommendations + deadline,
+        review.path());
   }
 
   /** Returns the overdue actions that the reader may see, as one item. */
@@ -215,7 +213,7 @@ final class WaitingItems {
   }
 
   private record Milestones(LocalDate since, List<Map.Entry<LocalDate, BoardOverview.Item>> found) {
-    void add(ReviewSummary review, Optional<LocalDate> day, String what) {
+    void add(ReviewSummary review, Optional<LocalDate> day, String detail) {
       day.filter(since::isBefore)
           .ifPresent(
               when ->
@@ -223,7 +221,10 @@ final class WaitingItems {
                       Map.entry(
                           when,
                           new BoardOverview.Item(
-                              LondonTime.format(when), review.reference(), what, review.path()))));
+                              LondonTime.format(when),
+                              review.reference(),
+                              detail,
+                              review.path()))));
     }
   }
 }

@@ -17,7 +17,9 @@ import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.Plot;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.FirstLimit;
 
 /**
  * Draws a comparison. Each headline is a fixed sentence, filled only from figures that are shown.
@@ -54,11 +56,12 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
   }
 
   private static String decisions(Count count) {
-    return count.equals(Count.exact(0))
-        ? "No reviews decided"
-        : count.withheld()
-            ? Sentence.capitalise(count.text())
-            : count.text() + (number(count) == 1 ? " decision" : " decisions");
+    if (count.equals(Count.exact(0))) {
+      return "No reviews decided";
+    }
+    return count.withheld()
+        ? Sentence.capitalise(count.text())
+        : count.text() + Plural.choose(number(count), " decision", " decisions");
   }
 
   /** Drops the words that every partnership's name has, to fit beside a bar. */
@@ -102,22 +105,7 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
             .sorted(Comparator.reverseOrder())
             .toList();
     List<StackedBars.Bar> bars =
-        all().stream()
-            .map(
-                figures ->
-                    new StackedBars.Bar(
-                            label(figures),
-                            decisions(figures.decided()),
-                            IntStream.range(0, categories.size())
-                                .mapToObj(
-                                    series ->
-                                        share(
-                                            series,
-                                            outcome(figures, categories.get(series)),
-                                            figures.decided()))
-                                .toList())
-                        .outOf((double) number(figures.decided())))
-            .toList();
+        all().stream().map(figures -> outcomeBar(figures, categories)).toList();
     List<LegendEntry> legend =
         IntStream.range(0, categories.size())
             .mapToObj(
@@ -146,6 +134,16 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
         "Numbers are small, so interpret with care.");
   }
 
+  private static StackedBars.Bar outcomeBar(PartnershipFigures figures, List<String> categories) {
+    Count decided = figures.decided();
+    List<StackedBars.Part> parts =
+        IntStream.range(0, categories.size())
+            .mapToObj(series -> share(series, outcome(figures, categories.get(series)), decided))
+            .toList();
+    return new StackedBars.Bar(label(figures), decisions(decided), parts)
+        .outOf((double) number(decided));
+  }
+
   private static Count outcome(PartnershipFigures figures, String category) {
     return figures.outcomes().getOrDefault(category, Count.exact(0));
   }
@@ -163,7 +161,7 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
     }
     return decisions(
             Count.exact(all().stream().mapToLong(figures -> number(figures.decided())).sum()))
-        + (all().size() == 1 ? "" : " in " + all().size() + " partnerships");
+        + Plural.choose(all().size(), "", " in " + all().size() + " partnerships");
   }
 
   /** Describes the outcome that one partnership chooses most in excess of the others. */
@@ -262,9 +260,10 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
   }
 
   private static String noLimit(PartnershipFigures figures) {
-    return figures.hasNoDecisions()
-        ? "No reviews"
-        : figures.decided().equals(Count.WITHHELD) ? "Withheld" : "Not set";
+    if (figures.hasNoDecisions()) {
+      return "No reviews";
+    }
+    return figures.decided().equals(Count.WITHHELD) ? "Withheld" : "Not set";
   }
 
   private Plot dots() {
@@ -275,36 +274,29 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
             .distinct()
             .toList();
     return new DotPlot(
-        all().stream()
-            .map(
-                figures ->
-                    new DotPlot.Lane(
-                        label(figures),
-                        figures.decisions().text(),
-                        figures.limit().stream()
-                            .mapToInt(PartnershipFigures.Limit::length)
-                            .findFirst(),
-                        figures
-                            .limit()
-                            .map(limit -> "Limit: " + limit.length())
-                            .orElse(figures.hasNoDecisions() ? "No reviews" : "Limit not set"),
-                        figures.openable().stream()
-                            .filter(review -> review.decision().isPresent())
-                            .flatMap(review -> review.limit().stream())
-                            .flatMap(
-                                limit ->
-                                    limit
-                                        .met()
-                                        .map(
-                                            met ->
-                                                new DotPlot.Dot(
-                                                    met.used(), met.day().isAfter(limit.due())))
-                                        .stream())
-                            .toList()))
-            .toList(),
+        all().stream().map(ComparisonCharts::lane).toList(),
         units.size() == 1
             ? Sentence.capitalise(units.get(0)) + " taken"
             : "Time taken, in the units of each limit");
+  }
+
+  private static DotPlot.Lane lane(PartnershipFigures figures) {
+    List<DotPlot.Dot> dots =
+        figures.openable().stream()
+            .filter(review -> review.decision().isPresent())
+            .flatMap(review -> review.limit().flatMap(ComparisonCharts::dot).stream())
+            .toList();
+    String withoutLimit = figures.hasNoDecisions() ? "No reviews" : "Limit not set";
+    return new DotPlot.Lane(
+        label(figures),
+        figures.decisions().text(),
+        figures.limit().stream().mapToInt(PartnershipFigures.Limit::length).findFirst(),
+        figures.limit().map(limit -> "Limit: " + limit.length()).orElse(withoutLimit),
+        dots);
+  }
+
+  private static Optional<DotPlot.Dot> dot(FirstLimit limit) {
+    return limit.met().map(met -> new DotPlot.Dot(met.used(), met.day().isAfter(limit.due())));
   }
 
   private Plot timeliness(

@@ -59,9 +59,10 @@ public record PartnershipFigures(
   public record Elapsed(Count reached, OptionalLong median) {
 
     public String text() {
-      return median.isPresent()
-          ? median.getAsLong() + " (of " + reached.text() + ")"
-          : reached.equals(Count.exact(0)) ? "None yet" : "Withheld";
+      if (median.isPresent()) {
+        return median.getAsLong() + " (of " + reached.text() + ")";
+      }
+      return reached.equals(Count.exact(0)) ? "None yet" : "Withheld";
     }
   }
 

@@ -31,7 +31,8 @@ public record Years(int last, int count) {
     if (!count.matches("[1-3]?")) {
       return Optional.empty();
     }
-    int years = count.isEmpty() ? (last.isEmpty() ? MAX_COUNT : 1) : Integer.parseInt(count);
+    int defaultCount = last.isEmpty() ? MAX_COUNT : 1;
+    int years = count.isEmpty() ? defaultCount : Integer.parseInt(count);
     return offered(today).stream()
         .filter(year -> last.isEmpty() || last.equals(year.toString()))
         .findFirst()

@@ -50,16 +50,16 @@ record HistoryImport(
       return new Outcome.Done<>(ImportResult.unsaved(preview));
     }
     Outcome<ImportResult> outcome =
-        runner.write(
+        runner.onPartnership(
             user,
+            "",
             new HistoryCommand.ImportHistory(preview.taken().size()),
             CommandOptions.now(),
-            Optional.empty(),
             context -> {
               save(context, preview.parsedRows());
-              return new CommandRunner.Written<>(new ImportResult(preview, true, List.of()), "");
+              return new ImportResult(preview, true, List.of());
             },
-            repeated -> Optional.of(ImportResult.unsaved(preview)));
+            () -> Optional.of(ImportResult.unsaved(preview)));
     if (outcome instanceof Outcome.Done<ImportResult>) {
       imports().remember(preview);
     }

@@ -12,6 +12,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.ListRows;
@@ -37,22 +38,24 @@ import org.candour.domain.time.LondonTime;
 public record HistoryService(CommandRunner runner, QueryRunner queries) {
   private static final int PAGE_SIZE = 50;
 
+  public static boolean canImport(Caller caller) {
+    return caller.canManageHistory() && !caller.closed();
+  }
+
   /** Returns an importer for the history as it is now. Use it for one request only. */
   public Optional<TableImport> importer(TenantUser user, HistoryContents contents) {
     return queries.find(
         user,
         ReadKind.PAPER,
-        request ->
-            Optional.of(request)
-                .filter(allowed -> allowed.caller().inBusinessUnit())
-                .map(
-                    allowed -> {
-                      // before the history, so that a change in between is detected
-                      long version =
-                          HistoryImport.version(PartnershipJournal.of(request).journal());
-                      return new HistoryImport(
-                          runner, queries, user, target(request, contents), version);
-                    }));
+        request -> {
+          if (!request.caller().canManageHistory()) {
+            return Optional.empty();
+          }
+          // before the history, so that a change in between is detected
+          long version = HistoryImport.version(PartnershipJournal.of(request).journal());
+          return Optional.of(
+              new HistoryImport(runner, queries, user, target(request, contents), version));
+        });
   }
 
   private static HistoryTarget target(RequestContext request, HistoryContents contents) {
@@ -127,7 +130,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
 
   /** Runs a query, and records what it shows in the partnership's own access log. */
   private <T> Optional<T> read(
-      TenantUser user, String what, Function<RequestContext, Optional<T>> query) {
+      TenantUser user, String title, Function<RequestContext, Optional<T>> query) {
     return queries.find(
         user,
         ReadKind.PAPER,
@@ -136,7 +139,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
           if (shown.isPresent()) {
             request
                 .accessLog()
-                .logPaper(request.caller(), what, false, Ids.ofPartnership(request.partnership()));
+                .logPaper(request.caller(), title, false, Ids.ofPartnership(request.partnership()));
           }
           return shown;
         });
@@ -170,7 +173,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         options,
         Optional.empty(),
         context -> {
-          if (!context.caller().inBusinessUnit()) {
+          if (!context.caller().canManageHistory()) {
             throw notFound();
           }
           int reviews = removal.apply(context);

@@ -67,7 +67,8 @@ final class PastItemMerger {
             item.progress().agency().isEmpty()
                 || wanted.agency().isEmpty()
                 || item.progress().agency().equals(wanted.agency());
-    return Stream.<Predicate<PastItem>>of(
+    List<Predicate<PastItem>> rules =
+        List.of(
             item -> hasWording(item, wanted) && item.progress().agency().equals(wanted.agency()),
             item -> hasWording(item, wanted) && sameOwner.test(item),
             item ->
@@ -77,22 +78,16 @@ final class PastItemMerger {
             item ->
                 item.source().equals(wanted.source())
                     && sameOwner.test(item)
-                    && isSimilar(item.text(), wanted.text()))
+                    && isSimilar(item.text(), wanted.text()));
+    return rules.stream()
         .flatMap(rule -> free.stream().filter(rule))
         .findFirst()
-        .orElseGet(
-            () ->
-                new PastItem(
-                    Ids.next(now),
-                    wanted.kind(),
-                    "",
-                    "",
-                    "",
-                    List.of(),
-                    false,
-                    PastItem.Progress.NONE,
-                    "",
-                    ""));
+        .orElseGet(() -> blank(wanted.kind()));
+  }
+
+  private PastItem blank(PastItem.Kind kind) {
+    return new PastItem(
+        Ids.next(now), kind, "", "", "", List.of(), false, PastItem.Progress.NONE, "", "");
   }
 
   static boolean hasNumber(PastItem item, String number) {
@@ -124,7 +119,7 @@ final class PastItemMerger {
   }
 
   /** Returns whether two items say the same, wherever they came from. */
-  static boolean saySame(PastItem a, PastItem b) {
+  static boolean haveSameContent(PastItem a, PastItem b) {
     return List.of(
             a.number(), a.parent(), a.text(), a.themes(), a.goodPractice(), a.progress(), a.notes())
         .equals(
@@ -145,7 +140,7 @@ final class PastItemMerger {
     int position = items.stream().map(PastItem::id).toList().indexOf(item.id());
     if (position < 0) {
       items.add(item);
-    } else if (saySame(items.get(position), item)) {
+    } else if (haveSameContent(items.get(position), item)) {
       return false;
     } else {
       items.set(position, item);

@@ -279,7 +279,7 @@ final class PastItemParser {
               cells.source());
       if (merger
           .repeated(review, identity)
-          .noneMatch(earlier -> PastItemMerger.saySame(earlier, action))) {
+          .noneMatch(earlier -> PastItemMerger.haveSameContent(earlier, action))) {
         save(row, review, old, action).ifPresent(changes::add);
       }
     }

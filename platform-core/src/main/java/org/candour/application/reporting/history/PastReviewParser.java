@@ -140,12 +140,13 @@ final class PastReviewParser {
     ImportRow row = cells.row();
     String text = row.line(TYPE);
     List<ReviewType> types = columns.types();
+    String onlyType = types.size() == 1 ? types.get(0).id() : "";
     Optional<String> id =
         text.isEmpty()
             ? before
                 .map(PastReview::type)
                 .filter(names.framework().reviews()::containsKey)
-                .or(() -> row.valueInSheet(TYPE, "", types.size() == 1 ? types.get(0).id() : ""))
+                .or(() -> row.valueInSheet(TYPE, "", onlyType))
             : row.value(TYPE, text, cells.byShortName(TYPE, text));
     if (id.isEmpty()) {
       cells.unmatched(TYPE, text);

@@ -72,28 +72,18 @@ record LocatedReport(
                           Optional.of(new Matter(row, loaded, status)))));
     }
     LocalDate today = LondonTime.dayOf(request.now());
-    request
-        .caller()
-        .framework()
-        .pathway(typeId)
-        .ifPresent(
-            type ->
-                PeriodReportTemplate.of(type)
-                    .ifPresent(
-                        template ->
-                            periods
-                                .apply(template)
-                                .filter(period -> !period.first().isAfter(today))
-                                .forEach(
-                                    period ->
-                                        reports.putIfAbsent(
-                                            period.start(),
-                                            new LocatedReport(
-                                                request,
-                                                type,
-                                                template,
-                                                period,
-                                                Optional.empty())))));
+    Optional<ReviewType> type = request.caller().framework().pathway(typeId);
+    Optional<PeriodReportTemplate> template = type.flatMap(PeriodReportTemplate::of);
+    if (template.isPresent()) {
+      for (ReportPeriod period : periods.apply(template.get()).toList()) {
+        if (!period.first().isAfter(today)) {
+          reports.putIfAbsent(
+              period.start(),
+              new LocatedReport(
+                  request, type.orElseThrow(), template.get(), period, Optional.empty()));
+        }
+      }
+    }
     return reports.values().stream().filter(report -> !report.sections().isEmpty()).toList();
   }
 

@@ -15,6 +15,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
@@ -69,31 +70,26 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
 
   private static List<Summary> list(RequestContext request) {
     LocalDate today = LondonTime.dayOf(request.now());
+    Comparator<PeriodReportTemplate> largestFirst =
+        Comparator.comparingInt(PeriodReportTemplate::months)
+            .thenComparingInt(template -> template.sections().size())
+            .reversed();
+    Function<PeriodReportTemplate, Stream<ReportPeriod>> recentPeriods =
+        template ->
+            Stream.iterate(template.periodContaining(today), ReportPeriod::previous)
+                .limit(LISTED_PERIODS);
     return request.caller().framework().matterTypes().stream()
         .filter(type -> PeriodReportTemplate.of(type).isPresent())
         .sorted(
-            Comparator.comparing(
-                type -> PeriodReportTemplate.of(type).orElseThrow(),
-                Comparator.comparingInt(PeriodReportTemplate::months)
-                    .thenComparingInt(report -> report.sections().size())
-                    .reversed()))
-        .flatMap(
-            type ->
-                LocatedReport.all(
-                    request,
-                    type.id(),
-                    template ->
-                        Stream.iterate(template.periodContaining(today), ReportPeriod::previous)
-                            .limit(LISTED_PERIODS))
-                    .stream())
-        .map(
-            report ->
-                new Summary(
-                    report.type(),
-                    report.period(),
-                    report.matter().map(matter -> matter.row().reference()),
-                    report.state()))
+            Comparator.comparing(type -> PeriodReportTemplate.of(type).orElseThrow(), largestFirst))
+        .flatMap(type -> LocatedReport.all(request, type.id(), recentPeriods).stream())
+        .map(PeriodReportService::summary)
         .toList();
+  }
+
+  private static Summary summary(LocatedReport report) {
+    Optional<String> reference = report.matter().map(matter -> matter.row().reference());
+    return new Summary(report.type(), report.period(), reference, report.state());
   }
 
   /** Finds the report that a matter produces, if the user has access to it. */
@@ -187,20 +183,18 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
             LocatedReport.find(request, key)
                 .map(
                     report -> {
-                      request.accessLog().logComparison(request.caller());
-                      report
-                          .matter()
-                          .ifPresent(
-                              matter ->
-                                  request
-                                      .accessLog()
-                                      .logPaper(
-                                          request.caller(),
-                                          report.type().name(),
-                                          false,
-                                          matter.row().id()));
+                      logAccess(report);
                       return result.apply(report);
                     }));
+  }
+
+  private static void logAccess(LocatedReport report) {
+    RequestContext request = report.request();
+    request.accessLog().logComparison(request.caller());
+    if (report.matter().isPresent()) {
+      String matterId = report.matter().get().row().id();
+      request.accessLog().logPaper(request.caller(), report.type().name(), false, matterId);
+    }
   }
 
   /** Saving a section that a colleague has saved in the meantime gives {@link Outcome.Changed}. */
@@ -219,20 +213,22 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         command,
         options,
         reference,
-        context -> {
-          LocatedReport report = require(context.request(), key);
-          LocatedReport.Matter matter = started(report);
-          eventFor(report, matter.status(), command)
-              .ifPresent(
-                  event ->
-                      new CaseCommandHandler(context)
-                          .append(matter.row(), matter.loaded().journal(), List.of(event)));
-          return new CommandRunner.Written<>(
-              new PeriodReportViewBuilder(require(context.request(), key))
-                  .view(Viewpoint.Purpose.READER),
-              matter.row().reference());
-        },
-        where -> view(user, key));
+        context -> write(context, key, command),
+        replyKey -> view(user, key));
+  }
+
+  private static CommandRunner.Written<PeriodReportView> write(
+      CommandContext context, ReportKey key, PeriodReportCommand command) {
+    LocatedReport report = require(context.request(), key);
+    LocatedReport.Matter matter = started(report);
+    Optional<JournalEvent> event = eventFor(report, matter.status(), command);
+    if (event.isPresent()) {
+      new CaseCommandHandler(context)
+          .append(matter.row(), matter.loaded().journal(), List.of(event.get()));
+    }
+    PeriodReportView after =
+        new PeriodReportViewBuilder(require(context.request(), key)).view(Viewpoint.Purpose.READER);
+    return new CommandRunner.Written<>(after, matter.row().reference());
   }
 
   private static Optional<JournalEvent> eventFor(
@@ -274,12 +270,6 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     return report.matter().orElseThrow(() -> RollbackException.refused(ReportDispatch.NOT_STARTED));
   }
 
-  private Outcome<PeriodReportView> current(TenantUser user, ReportKey key) {
-    return view(user, key)
-        .<Outcome<PeriodReportView>>map(Outcome.Done::new)
-        .orElseGet(() -> new Outcome.NotFound<>("report"));
-  }
-
   /** Attaches the report as the next version of its document, and sends that for approval. */
   public Outcome<PeriodReportView> send(
       TenantUser user, ReportKey key, AttachmentService attachments, CommandOptions options) {
@@ -288,6 +278,8 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
       return new Outcome.NotFound<>("report");
     }
     List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
-    return refusal.isEmpty() ? current(user, key) : new Outcome.Refused<>(refusal);
+    return refusal.isEmpty()
+        ? Outcome.of(view(user, key), "report")
+        : new Outcome.Refused<>(refusal);
   }
 }

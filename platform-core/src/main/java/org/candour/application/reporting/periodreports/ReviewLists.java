@@ -227,10 +227,11 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
               + title
               + "” may identify a person, so it is not quoted. Summarise it in the section’s text.");
     }
+    String noteIfComplete = lines.isEmpty() ? ifNone : "";
     String note =
         draft.incomplete().contains(id)
             ? "This list is not complete for you, because you cannot open every review that it covers."
-            : lines.isEmpty() ? ifNone : "";
+            : noteIfComplete;
     return new ReportTable(id, section.id(), ReportTable.Kind.LIST, title, columns, lines, note);
   }
 }

@@ -37,7 +37,7 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
     for (ActionView actionView : actions) {
       sheet.row(
           actionView.reference(),
-          actionView.came().stream().findFirst().orElse(""),
+          actionView.origin().stream().findFirst().orElse(""),
           actionView.recommendation().orElse(""),
           actionView.number(),
           actionView.action().description().displayText(),

@@ -39,7 +39,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   private static Optional<ActionView> view(
       RequestContext request, String reference, String action) {
-    Optional<ActionView> view = found(request, reference, action);
+    Optional<ActionView> view = find(request, reference, action);
     request.data().caseOf(reference).ifPresent(row -> logAccess(request, row, view.isPresent()));
     return view;
   }
@@ -52,16 +52,16 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
     }
   }
 
-  private static Optional<ActionView> found(
+  private static Optional<ActionView> find(
       RequestContext request, String reference, String action) {
     return request
         .data()
         .caseOf(reference)
         .flatMap(new ActionAccessPolicy(request)::visibleIn)
         .flatMap(
-            seen ->
+            visible ->
                 new ActionViewBuilder(request)
-                    .of(seen).stream()
+                    .of(visible).stream()
                         .filter(actionView -> actionView.action().action().equals(action))
                         .findFirst());
   }
@@ -80,7 +80,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** Records a progress report for an action. */
+  /** Records a progress report. An action's owner needs no access to its case. */
   public Outcome<ActionView> report(
       TenantUser user,
       String reference,
@@ -94,14 +94,14 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         context -> {
           report(context, reference, command);
           return new CommandRunner.Written<>(
-              found(context.request(), reference, command.action()).orElseThrow(), reference);
+              find(context.request(), reference, command.action()).orElseThrow(), reference);
         },
-        where -> view(user, where, command.action()));
+        key -> view(user, key, command.action()));
   }
 
   private static void report(
       CommandContext context, String reference, ActionReportCommand.ReportAction command) {
-    ActionAccessPolicy.VisibleActions seen =
+    ActionAccessPolicy.VisibleActions visible =
         context
             .data()
             .caseOf(reference)
@@ -110,8 +110,8 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
             .orElseThrow(() -> RollbackException.notFound("case"));
     new CaseCommandHandler(context)
         .append(
-            seen.row(),
-            context.data().cases().load(seen.row(), context.request().now()).journal(),
+            visible.row(),
+            context.data().cases().load(visible.row(), context.request().now()).journal(),
             List.of(
                 new ActionReported(
                     command.action(),

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
@@ -19,7 +20,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * @param inCase whether the viewer has access to the action's case
  * @param owner the name of the responsible agency
  * @param recommendation the text of the recommendation it responds to; empty without case access
- * @param came the names of the originating review and step
+ * @param origin the names of the originating review and step
  * @param evidence the names of the attached files
  * @param reports whether the viewer may report progress
  * @param names the names of the people it mentions, by person id
@@ -32,44 +33,49 @@ public record ActionView(
     ActionStatus action,
     String owner,
     Optional<String> recommendation,
-    List<String> came,
+    List<String> origin,
     List<String> evidence,
     boolean reports,
     Map<String, String> names,
     Optional<LocalDate> checkDue,
     Optional<Option> type) {
 
-  /** Creates the view of an action whose impact check has no date. */
-  public ActionView(
-      Caller caller,
-      String reference,
-      boolean inCase,
-      ActionStatus action,
-      String owner,
-      Optional<String> recommendation,
-      List<String> came,
-      List<String> evidence,
-      boolean reports,
-      Map<String, String> names) {
-    this(
-        caller,
-        reference,
-        inCase,
-        action,
-        owner,
-        recommendation,
-        came,
-        evidence,
-        reports,
-        names,
-        Optional.empty(),
-        Optional.empty());
-  }
-
   public ActionView {
-    came = List.copyOf(came);
+    origin = List.copyOf(origin);
     evidence = List.copyOf(evidence);
     names = Map.copyOf(names);
+  }
+
+  /** Whether the reader of a case looks after its recommendations and actions. */
+  public static boolean canManagePlan(CaseView view) {
+    return view.caller().canManageCases() && !view.assessment().reviews().isEmpty();
+  }
+
+  /** The same, unless the partnership is closed or the case was opened by mistake. */
+  public static boolean canAddTo(CaseView view) {
+    return canManagePlan(view) && !view.caller().closed() && view.assessment().mistake().isEmpty();
+  }
+
+  public boolean canReport() {
+    return reports && !caller.closed();
+  }
+
+  /** Whether the viewer may set its measure and record its impact. */
+  public boolean canManage() {
+    return caller.canChangeCases();
+  }
+
+  public boolean canAccept() {
+    return canManage() && action.state().waits();
+  }
+
+  public boolean canReopen() {
+    return canManage() && !action.state().isOpen();
+  }
+
+  /** Whether the viewer may change its owner and due date. */
+  public boolean canChange() {
+    return canManage() && action.state().isOpen();
   }
 
   /** Returns a person's display name. */

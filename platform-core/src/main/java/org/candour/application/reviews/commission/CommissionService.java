@@ -28,21 +28,22 @@ public record CommissionService(CommandRunner runner, QueryRunner queries) {
 
   public Outcome<CommissionView> execute(
       TenantUser user, String reference, CommissionCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          RequestContext.OpenedCase opened = context.openCase(reference);
-          Optional<IssuedInvitationLink> link =
-              new CommissionCommandHandler(context, opened).handle(command);
-          CommandContext after = context.reloaded();
-          return new CommandRunner.Written<>(
-              new CommissionViewBuilder(after.request(), after.openCase(reference)).build(link),
-              opened.row().reference());
-        },
-        where -> view(user, where));
+        (context, opened) -> handle(context, opened, command),
+        () -> view(user, reference));
+  }
+
+  private static CommissionView handle(
+      CommandContext context, RequestContext.OpenedCase opened, CommissionCommand command) {
+    Optional<IssuedInvitationLink> link =
+        new CommissionCommandHandler(context, opened).handle(command);
+    CommandContext after = context.reloaded();
+    return new CommissionViewBuilder(after.request(), after.openCase(opened.row().reference()))
+        .build(link);
   }
 
   /**

@@ -66,6 +66,27 @@ public record CommissionView(
       return review.step(step.id());
     }
 
+    public boolean isLive() {
+      return review.ended().isEmpty();
+    }
+
+    public boolean isVacant() {
+      return reviewers.stream().allMatch(reviewer -> reviewer.standing() == Standing.ENDED);
+    }
+
+    /** Whether the reader of the case may add a candidate or appoint one now. */
+    public boolean canAppoint(CaseView view) {
+      return commissions && isWritable(view) && isLive();
+    }
+
+    public boolean canSendRequest(CaseView view) {
+      return canAppoint(view) && view.reads(id()) && (!isVacant() || isUnnamed());
+    }
+
+    public boolean canReply(CaseView view) {
+      return ownReview && !view.caller().closed();
+    }
+
     /** Whether the step was completed without naming the reviewer. */
     public boolean isUnnamed() {
       return reviewers.isEmpty() && stepStatus().flatMap(StepStatus::met).isPresent();
@@ -79,6 +100,22 @@ public record CommissionView(
           .filter(Step::concernsCosts)
           .toList();
     }
+  }
+
+  /** Whether the reader records costs, ends appointments and withdraws entries. */
+  public boolean canManage() {
+    return caseView.caller().canManageCases();
+  }
+
+  /** The same for the reader of a case, if it can still be changed. */
+  public static boolean canChange(CaseView view) {
+    return view.caller().canManageCases() && isWritable(view);
+  }
+
+  private static boolean isWritable(CaseView view) {
+    return !view.caller().closed()
+        && view.erased().isEmpty()
+        && view.assessment().mistake().isEmpty();
   }
 
   public Optional<OfReview> review(String id) {

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.commission;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
@@ -61,27 +62,25 @@ record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase o
       return List.of();
     }
     Roster roster = PartnershipJournal.of(request).roster();
-    return commission.engagements().stream()
-        .map(
-            engagement -> {
-              Optional<AppointmentStatus> held =
-                  ReviewerEnroller.appointment(roster, engagement.holding());
-              Optional<PersonId> person = held.map(status -> status.appointment().person());
-              return new CommissionView.Reviewer(
-                  engagement,
-                  person,
-                  person
-                      .map(roster.names()::get)
-                      .map(PartnershipJournal::displayName)
-                      .or(
-                          () ->
-                              commission
-                                  .candidate(engagement.appointed().candidate())
-                                  .map(Candidate::name))
-                      .orElse("Invited reviewer"),
-                  standing(held.filter(status -> engagement.isCurrent() && !reviewEnded)));
-            })
-        .toList();
+    List<CommissionView.Reviewer> reviewers = new ArrayList<>();
+    for (Commission.Engagement engagement : commission.engagements()) {
+      Optional<AppointmentStatus> held = ReviewerEnroller.appointment(roster, engagement.holding());
+      Optional<PersonId> person = held.map(status -> status.appointment().person());
+      String candidateName =
+          commission
+              .candidate(engagement.appointed().candidate())
+              .map(Candidate::name)
+              .orElse("Invited reviewer");
+      String name =
+          person
+              .map(roster.names()::get)
+              .map(PartnershipJournal::displayName)
+              .orElse(candidateName);
+      CommissionView.Standing standing =
+          standing(held.filter(status -> engagement.isCurrent() && !reviewEnded));
+      reviewers.add(new CommissionView.Reviewer(engagement, person, name, standing));
+    }
+    return reviewers;
   }
 
   private CommissionView.Standing standing(Optional<AppointmentStatus> held) {

@@ -1,8 +1,8 @@
 package org.candour.application.reviews.contacts;
 
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
@@ -41,18 +41,7 @@ public record ContactService(QueryRunner queries) {
         ReadKind.PAPER,
         reference,
         (request, opened) ->
-            view(request, opened)
-                .flatMap(
-                    view ->
-                        view.contacts()
-                            .person(member)
-                            .filter(
-                                person -> ContactLetter.availableFor(view, person).contains(letter))
-                            .map(
-                                person ->
-                                    new ContactLetterBuilder(
-                                            view, person, LetterheadService.printed(request))
-                                        .build(letter))),
+            view(request, opened).flatMap(view -> buildLetter(request, view, member, letter)),
         (request, row, shown) ->
             request.accessLog().logPaper(request.caller(), letter.title(), false, row.id()));
   }
@@ -69,14 +58,14 @@ public record ContactService(QueryRunner queries) {
         ContactsView.of(
             view,
             opened.caseFile(),
-            request.caller().inBusinessUnit() ? candidates(request, opened) : List.of()));
+            request.caller().canManageCases() ? candidates(request, opened) : List.of()));
   }
 
   private static List<Option> candidates(RequestContext request, RequestContext.OpenedCase opened) {
     PartnershipData data = request.data();
     Authority authority = Authority.at(request.now(), data.history(), data.appointments());
     Set<PersonId> excluded = Engine.access(opened.caseFile()).excluded().keySet();
-    Map<String, String> names = data.names();
+
     return authority.appointments().all().stream()
         .map(Appointment::person)
         .distinct()
@@ -86,15 +75,25 @@ public record ContactService(QueryRunner queries) {
                 !authority.isScrutineer(person)
                     && !excluded.contains(person)
                     && !InvitedPerson.isProvisional(person))
-        .map(
-            person ->
-                new Option(
-                    person.value(),
-                    PersonNames.nameOf(names, person)
-                        + ", "
-                        + CapacityFormatter.of(
-                            person, data, request.caller().framework(), authority.day())))
+        .map(person -> option(request, person, authority.day()))
         .sorted(Comparator.comparing(Option::label))
         .toList();
+  }
+
+  private static Option option(RequestContext request, PersonId person, LocalDate day) {
+    PartnershipData data = request.data();
+    String capacity = CapacityFormatter.of(person, data, request.caller().framework(), day);
+    return new Option(person.value(), PersonNames.nameOf(data.names(), person) + ", " + capacity);
+  }
+
+  private static Optional<GeneratedPaper> buildLetter(
+      RequestContext request, ContactsView view, String member, ContactLetter letter) {
+    return view.contacts()
+        .person(member)
+        .filter(person -> ContactLetter.availableFor(view, person).contains(letter))
+        .map(
+            person ->
+                new ContactLetterBuilder(view, person, LetterheadService.printed(request))
+                    .build(letter));
   }
 }

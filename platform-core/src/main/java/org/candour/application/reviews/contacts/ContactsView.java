@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -81,6 +82,13 @@ public record ContactsView(
     return steps.stream().filter(step -> step.progress().people().contains(person)).toList();
   }
 
+  public Optional<StepProgress> stepFor(Contact person, ReviewStepKey key) {
+    return stepsFor(person).stream()
+        .filter(step -> step.review().review().equals(key.review()))
+        .filter(step -> step.status().step().id().equals(key.step()))
+        .findFirst();
+  }
+
   /** Returns the steps that are owed to a person now, in the framework's order. */
   public List<StepProgress> owedTo(Contact person) {
     return steps.stream().filter(step -> step.owedTo().contains(person)).toList();
@@ -126,5 +134,10 @@ public record ContactsView(
     return !caseView.caller().closed()
         && caseView.erased().isEmpty()
         && caseView.assessment().mistake().isEmpty();
+  }
+
+  /** Whether the reader may name the lead contact and add to the family. */
+  public boolean canManage() {
+    return isEditable() && caseView.caller().canManageCases();
   }
 }

@@ -14,6 +14,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -23,6 +24,7 @@ import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.documents.CommentTask;
@@ -61,27 +63,25 @@ public record DocumentService(
 
   public Outcome<DocumentsView> execute(
       TenantUser user, String reference, CommentCommand command, CommandOptions options) {
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> {
-          CaseCommandHandler handler = new CaseCommandHandler(context);
-          RequestContext.OpenedCase opened = context.openCase(reference);
-          if (new DocumentsViewBuilder(context.request(), opened)
-              .build()
-              .find(command.review(), command.document())
-              .isEmpty()) {
-            throw RollbackException.notFound("document");
-          }
-          handler.append(
-              opened.row(), opened.journal(), List.of(eventFor(command, context.caller())));
-          return new CommandRunner.Written<>(
-              new DocumentsViewBuilder(context.request(), context.openCase(reference)).build(),
-              opened.row().reference());
-        },
-        where -> view(user, where));
+        (context, opened) -> handle(context, opened, command),
+        () -> view(user, reference));
+  }
+
+  private static DocumentsView handle(
+      CommandContext context, RequestContext.OpenedCase opened, CommentCommand command) {
+    DocumentsView before = new DocumentsViewBuilder(context.request(), opened).build();
+    if (before.find(command.review(), command.document()).isEmpty()) {
+      throw RollbackException.notFound("document");
+    }
+    RequestContext.OpenedCase after =
+        new CaseCommandHandler(context)
+            .appendAndReload(opened, List.of(eventFor(command, context.caller())));
+    return new DocumentsViewBuilder(context.request(), after).build();
   }
 
   private static JournalEvent eventFor(CommentCommand command, Caller caller) {
@@ -156,23 +156,23 @@ public record DocumentService(
         user,
         ReadKind.CASE,
         request ->
-            version
-                .map(
-                    number ->
-                        request
-                            .data()
-                            .history()
-                            .version(number)
-                            .filter(
-                                found -> found.version() <= request.caller().framework().version()))
-                .orElseGet(() -> Optional.of(request.caller().framework()))
-                .flatMap(
-                    framework ->
-                        DocumentTemplate.of(framework).stream()
-                            .filter(
-                                template ->
-                                    template.type().equals(type) && template.id().equals(id))
-                            .findFirst())
+            framework(request, version).stream()
+                .flatMap(framework -> DocumentTemplate.of(framework).stream())
+                .filter(template -> template.type().equals(type) && template.id().equals(id))
+                .findFirst()
                 .map(template -> template.paper(LetterheadService.printed(request))));
+  }
+
+  /** A version that has yet to come into force is not found. */
+  private static Optional<Framework> framework(RequestContext request, Optional<Integer> version) {
+    Framework current = request.caller().framework();
+    if (version.isEmpty()) {
+      return Optional.of(current);
+    }
+    return request
+        .data()
+        .history()
+        .version(version.get())
+        .filter(found -> found.version() <= current.version());
   }
 }

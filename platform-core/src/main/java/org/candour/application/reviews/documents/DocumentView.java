@@ -83,4 +83,9 @@ public record DocumentView(
   public long unanswered() {
     return comments.stream().filter(Comments.Comment::awaitsAnswer).count();
   }
+
+  /** Whether the user may send a version for comment. */
+  public boolean canCirculate() {
+    return mayManage && !document.rules().commentsFrom().isEmpty();
+  }
 }

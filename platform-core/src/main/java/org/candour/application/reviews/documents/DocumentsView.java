@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 
 /** The documents of a case's reviews that a user may see, in the order of their steps. */
 public record DocumentsView(
@@ -20,7 +22,24 @@ public record DocumentsView(
 
   /** Returns the name of the person who recorded an entry. */
   public String author(JournalEntry entry) {
-    String person = entry.metadata().by().person().value();
-    return names.getOrDefault(person, person);
+    return PersonNames.nameOf(names, entry.metadata().by().person());
+  }
+
+  public boolean canCommentForAgencies() {
+    return caseView.caller().canActForOthers();
+  }
+
+  /** Whether the reader may reply “no comments” to the newest version that is open to them. */
+  public boolean canDecline(DocumentView document) {
+    if (document.toCommentOn().isEmpty()) {
+      return false;
+    }
+    int newest = document.toCommentOn().get(document.toCommentOn().size() - 1);
+    PersonId reader = caseView.caller().user().person();
+    boolean hasReplied =
+        document.comments().stream()
+            .filter(comment -> comment.event().version() == newest)
+            .anyMatch(comment -> comment.entry().metadata().by().person().equals(reader));
+    return canCommentForAgencies() || !hasReplied;
   }
 }

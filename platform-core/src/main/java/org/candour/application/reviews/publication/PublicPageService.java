@@ -163,7 +163,9 @@ public class PublicPageService {
         user,
         ReadKind.CASE,
         request ->
-            request.caller().inBusinessUnit() ? Optional.of(settings(request)) : Optional.empty());
+            request.caller().canManageSettings()
+                ? Optional.of(settings(request))
+                : Optional.empty());
   }
 
   private static Settings settings(RequestContext request) {
@@ -203,7 +205,7 @@ public class PublicPageService {
   }
 
   private static Outcome<Settings> turn(RequestContext request, boolean on) {
-    if (!request.caller().inBusinessUnit()) {
+    if (!request.caller().canManageSettings()) {
       return new Outcome.Refused<>(
           List.of(Reason.authority("Only the business unit can turn the public page on or off.")));
     }

@@ -108,23 +108,22 @@ public class PublicationService {
   /** Executes a command. Its result has no search, so a withdrawal never waits for one. */
   public Outcome<PublicationView> execute(
       TenantUser user, String reference, PublicationCommand command, CommandOptions options) {
-    Optional<PublicationView> checked = Optional.empty();
-    if (command instanceof PublicationCommand.SubmitRelease
-        || command instanceof PublicationCommand.ConfirmRelease
-        || command instanceof PublicationCommand.PublishRelease) {
-      checked = viewWithoutSearch(user, reference);
-    }
-    Optional<PublicationView> before = checked;
+    boolean needsSearch =
+        command instanceof PublicationCommand.SubmitRelease
+            || command instanceof PublicationCommand.ConfirmRelease
+            || command instanceof PublicationCommand.PublishRelease;
+    Optional<PublicationView> before =
+        needsSearch ? viewWithoutSearch(user, reference) : Optional.empty();
     Map<String, InspectedText> texts = readDrafts(user, before);
     List<ReleaseRow.PublicFile> copies = copyFiles(user, command, before);
     // A copy that no release lists is removed with the uploads that were never attached.
-    return runner.write(
+    return runner.onCase(
         user,
+        reference,
         command,
         options,
-        Optional.of(reference),
-        context -> write(context, reference, command, before, texts, copies),
-        where -> viewWithoutSearch(user, where));
+        (context, opened) -> write(context, opened, command, before, texts, copies),
+        () -> viewWithoutSearch(user, reference));
   }
 
   private List<ReleaseRow.PublicFile> copyFiles(
@@ -154,15 +153,15 @@ public class PublicationService {
     }
   }
 
-  private static CommandRunner.Written<PublicationView> write(
+  private static PublicationView write(
       CommandContext context,
-      String reference,
+      RequestContext.OpenedCase opened,
       PublicationCommand command,
       Optional<PublicationView> checked,
       Map<String, InspectedText> texts,
       List<ReleaseRow.PublicFile> copies) {
     CaseCommandHandler cases = new CaseCommandHandler(context);
-    RequestContext.OpenedCase opened = context.openCase(reference);
+
     PublicationView now =
         new PublicationViewBuilder(context.request(), opened)
             .build()
@@ -196,11 +195,9 @@ public class PublicationService {
           .published()
           .ifPresent(row -> releases.save(context.partnership(), row.asWithdrawn(context.now())));
     }
-    return new CommandRunner.Written<>(
-        new PublicationViewBuilder(context.request(), context.openCase(reference))
-            .build()
-            .orElseThrow(PublicationService::notFound),
-        opened.row().reference());
+    return new PublicationViewBuilder(context.request(), context.openCase(opened.row().reference()))
+        .build()
+        .orElseThrow(PublicationService::notFound);
   }
 
   /** The files that were read and copied count only if the draft has not changed since. */

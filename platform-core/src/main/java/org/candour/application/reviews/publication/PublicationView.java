@@ -50,6 +50,25 @@ public record PublicationView(
         .toList();
   }
 
+  /** Whether anyone can still work on the next edition of a release. */
+  public boolean isOpenToChange(ReleaseView release) {
+    return !release.isRuledOut() && !caseView.caller().closed() && caseView.erased().isEmpty();
+  }
+
+  /** Whether a draft waits for the reader, as its second person. */
+  public boolean canConfirm(ReleaseView release) {
+    ReleaseStatus status = release.status();
+    return isOpenToChange(release)
+        && status.stage() == ReleaseStatus.Stage.AWAITING_CONFIRMATION
+        && release.isSearchCurrent()
+        && status.assignee().equals(Optional.of(caseView.caller().user().person()));
+  }
+
+  /** Whether the reader may choose to keep a release public when its case is erased. */
+  public boolean canKeep(ReleaseView release) {
+    return caseView.caller().canManageCases() && !release.status().kept();
+  }
+
   public Themes themes() {
     return caseView.frameworks().themes(today);
   }

@@ -69,6 +69,40 @@ public record ReleaseView(
     return step.state() == StepStatus.State.NOT_ASKED;
   }
 
+  public boolean canPrepare() {
+    return canManage && !isRuledOut();
+  }
+
+  public boolean canWithdraw() {
+    return canManage && status.live().isPresent();
+  }
+
+  /** Whether the reader may record that it was published without being checked here. */
+  public boolean canReportAsPast() {
+    return canManage && status.editions().isEmpty() && step.state() == StepStatus.State.OPEN;
+  }
+
+  /** Whether the reader cannot publish it, but only report that its owner has. */
+  public boolean canOnlyReport() {
+    return !ownsStep && step.state() != StepStatus.State.MET;
+  }
+
+  public boolean isReadyToPublish() {
+    return status.stage() == ReleaseStatus.Stage.CONFIRMED && isSearchCurrent();
+  }
+
+  boolean isSearchCurrent() {
+    return search.isPresent() && !hasNewMatches();
+  }
+
+  /** Returns the sequence numbers of the latest edition's files, if it was withdrawn. */
+  public List<Long> withdrawnFiles() {
+    if (status.withdrawal().isEmpty()) {
+      return List.of();
+    }
+    return status.latest().map(edition -> edition.content().event().files()).orElse(List.of());
+  }
+
   /** Whether the search now finds more than the second person was told about. */
   public boolean hasNewMatches() {
     return search.isPresent()

@@ -58,7 +58,7 @@ public record LetterheadService(QueryRunner queries) {
   public Outcome<LetterheadRow> save(TenantUser user, Update update) {
     // The logo is read between transactions, and only for someone who may change it.
     boolean allowed =
-        queries.read(user, request -> request.caller().inBusinessUnit()).orElse(false);
+        queries.read(user, request -> request.caller().canManageSettings()).orElse(false);
     List<Reason> logoErrors = new ArrayList<>();
     Optional<ByteString> logo =
         update.logo().filter(file -> allowed).flatMap(file -> logo(user, file, logoErrors));
@@ -69,7 +69,7 @@ public record LetterheadService(QueryRunner queries) {
 
   private static Outcome<LetterheadRow> save(
       RequestContext request, Update update, Optional<ByteString> logo, List<Reason> logoErrors) {
-    if (!request.caller().inBusinessUnit()) {
+    if (!request.caller().canManageSettings()) {
       return new Outcome.Refused<>(
           List.of(Reason.authority("Only the business unit can change the letterhead.")));
     }

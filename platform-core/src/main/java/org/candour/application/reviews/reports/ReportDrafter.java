@@ -199,10 +199,15 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
                             .born()
                             .map(born -> (member.isUnborn() ? "Due " : "") + born.displayText())
                             .orElse("Not known"),
-                        member.inHousehold()
-                            ? "Yes"
-                            : member.livesElsewhere() ? "No" : "Not known"))
+                        inHousehold(member)))
             .toList());
+  }
+
+  private static String inHousehold(FamilyMember member) {
+    if (member.inHousehold()) {
+      return "Yes";
+    }
+    return member.livesElsewhere() ? "No" : "Not known";
   }
 
   private List<StepStatus> decided() {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -43,9 +44,11 @@ public record ReportView(
 
     static Act of(JournalEntry entry, CaseView view) {
       Actor actor = entry.metadata().by();
-      String id = actor.person().value();
+
       return new Act(
-          view.names().getOrDefault(id, id), actor.capacity(), entry.metadata().recorded());
+          PersonNames.nameOf(view.names(), actor.person()),
+          actor.capacity(),
+          entry.metadata().recorded());
     }
   }
 
@@ -86,6 +89,26 @@ public record ReportView(
 
   public boolean canSignOff() {
     return isWritable() && status.awaitedChair().equals(Optional.of(reader()));
+  }
+
+  /** Whether the reader may send it for sign-off, for the first time or again. */
+  public boolean canSubmit() {
+    boolean needsChair = state() != ReportStatus.State.SIGNED_OFF && !canSignOff();
+    return canEdit() && decided && (needsChair || outdated);
+  }
+
+  /** Whether the reader may record a step at which the report is sent. */
+  public boolean canRecordSending(String step) {
+    return caseView.caller().canActForOthers()
+        || caseView.theirs().stream()
+            .anyMatch(task -> task.review().equals(review.review()) && task.step().equals(step));
+  }
+
+  /** Whether a report is with those who draft it, and the caller is one of them. */
+  public static boolean awaitsEditingBy(Caller caller, ReportStatus status) {
+    return caller.canManageCases()
+        && status.awaitedChair().isEmpty()
+        && status.state() != ReportStatus.State.SIGNED_OFF;
   }
 
   private boolean isWritable() {

@@ -11,7 +11,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -32,7 +31,7 @@ public final class ReviewRecord {
 
   private final CaseView view;
   private final ReviewStatus review;
-  private final List<KnownEntry> entries;
+  private final Journal journal;
   private final Family family;
 
   /**
@@ -62,11 +61,10 @@ public final class ReviewRecord {
   ReviewRecord(CaseView view, ReviewStatus review, long lastEntry) {
     this.view = view;
     this.review = review;
-    List<JournalEntry> journal =
-        view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList();
+    this.journal =
+        Journal.of(view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList());
     this.family =
         Family.of(journal, Instant.MAX).withFacts(view.assessment().facts(), view.framework());
-    this.entries = Journal.of(journal).active().toList();
   }
 
   /** Reads a review as it is now. */
@@ -122,7 +120,8 @@ public final class ReviewRecord {
   }
 
   private Stream<Answer> referralAnswers() {
-    return events(ReviewEvent.ReviewOpened.class)
+    return journal
+        .active(ReviewEvent.ReviewOpened.class)
         .filter(opened -> opened.review().equals(review.review()))
         .flatMap(
             opened -> answers(review.type().referral().questions(), opened, "Referral", false));
@@ -140,7 +139,8 @@ public final class ReviewRecord {
   }
 
   private Optional<ProgressEvent.StepDone> returnOf(StepStatus step, String agency) {
-    return events(ProgressEvent.StepDone.class)
+    return journal
+        .active(ProgressEvent.StepDone.class)
         .filter(
             done -> done.review().equals(review.review()) && done.step().equals(step.step().id()))
         .filter(done -> done.agency().equals(Optional.of(agency)))
@@ -158,22 +158,17 @@ public final class ReviewRecord {
 
   /** Returns the entry that completed a step. */
   Optional<KnownEntry> completion(StepStatus step) {
-    return step.sequence()
-        .flatMap(
-            sequence -> entries.stream().filter(entry -> entry.sequence() == sequence).findFirst());
+    return step.sequence().flatMap(journal::find).filter(KnownEntry::isActive);
   }
 
   /** Returns the meetings that considered a step, including any that could not agree. */
   Stream<Sitting> meetings(StepStatus step) {
     ReviewStepKey key = new ReviewStepKey(review.review(), step.step().id());
-    return entries.stream()
+    return journal
+        .active()
         .map(KnownEntry::event)
         .filter(event -> ReviewStepKey.from(event).equals(Optional.of(key)))
         .flatMap(event -> event.basedOnSitting().stream());
-  }
-
-  private <E extends JournalEvent> Stream<E> events(Class<E> kind) {
-    return entries.stream().map(KnownEntry::event).filter(kind::isInstance).map(kind::cast);
   }
 
   String agencyName(String agency) {

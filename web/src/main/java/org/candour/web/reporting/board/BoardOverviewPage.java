@@ -55,11 +55,11 @@ public record BoardOverviewPage(
                         year.equals(overview.year())))
             .toList(),
         List.of(
-            ChartCard.of(overview.liveReviews()),
-            ChartCard.of(overview.actions(), actionLinks.toArray(Link[]::new)),
-            ChartCard.of(overview.themes()),
+            ChartCard.of(overview.topics().liveReviews()),
+            ChartCard.of(overview.topics().actions(), actionLinks.toArray(Link[]::new)),
+            ChartCard.of(overview.topics().themes()),
             ChartCard.of(
-                overview.timeliness(),
+                overview.topics().timeliness(),
                 Link.to("See the review log", base + "/overview/reviews" + query))),
         overview.changes(),
         LondonTime.format(overview.asAt())
@@ -67,6 +67,6 @@ public record BoardOverviewPage(
                 ? ""
                 : ", except live reviews, which are as at today"),
         overview.coverage(),
-        overview.sparse() && overview.caller().inBusinessUnit() ? base + "/history" : "");
+        overview.sparse() && overview.caller().canManageHistory() ? base + "/history" : "");
   }
 }

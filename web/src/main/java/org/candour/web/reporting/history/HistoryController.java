@@ -1,5 +1,7 @@
 package org.candour.web.reporting.history;
 
+import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -11,9 +13,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.CommandOptions;
+import java.util.function.Supplier;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
@@ -21,8 +22,6 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -30,9 +29,10 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, shows and removes imported history. The scrutineer can only read it. */
@@ -40,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class HistoryController extends AbstractController {
+  private static final Control<String> REASON = Control.text("reason");
+  private static final Control<Integer> REVIEWS =
+      Control.text("reviews").map(text -> numberOrZero(text.replace(",", "")));
+
   @Inject HistoryService historyService;
 
   @GET
@@ -81,87 +85,67 @@ public class HistoryController extends AbstractController {
   @Path("{pastReview}/removal")
   public Response removalForm(
       @PathParam("pastReview") String id, @QueryParam("pastItem") @DefaultValue("") String item) {
-    Caller caller = businessUnit();
+    Caller caller = manager();
     PastReview review = view(caller, id).review();
-    return showForm(
-        200,
-        caller,
-        RemovalPage.of(caller, review, item(review, item), FormData.empty(), List.of()));
+    RemovalPage removal = RemovalPage.of(caller, review, item(review, item));
+    return removalFlow(caller, () -> removal).show();
   }
 
   @POST
   @Path("{pastReview}/removal")
-  public Response remove(@PathParam("pastReview") String id, FormData form) {
-    Caller caller = businessUnit();
+  public Response remove(@PathParam("pastReview") String id, FormData data) {
+    Caller caller = manager();
     PastReview review = view(caller, id).review();
-    Optional<PastItem> item = item(review, form.text("pastItem"));
-    return OutcomePage.of(
-        historyService.remove(
-            caller.user(),
-            new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), form.text("reason")),
-            options(form)),
-        removed ->
-            PageResponses.redirectTo(
-                HistoryListPage.url(caller) + (item.isPresent() ? Urls.of(id) : ""),
-                FlashMessage.HISTORY_REMOVED),
-        (status, reasons) ->
-            showForm(status, caller, RemovalPage.of(caller, review, item, form, errors(reasons))));
+    Optional<PastItem> item = item(review, data.text("pastItem"));
+    HistoryCommand.RemoveHistory command =
+        new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), REASON.find(data).orElse(""));
+    return removalFlow(caller, () -> RemovalPage.of(caller, review, item))
+        .submit(
+            data,
+            options -> historyService.remove(user(), command, options),
+            HistoryListPage.url(caller) + (item.isPresent() ? Urls.of(id) : ""),
+            FlashMessage.HISTORY_REMOVED);
   }
 
   @GET
   @Path("removal")
   public Response removeAllForm() {
-    Caller caller = businessUnit();
-    return showForm(
-        200,
-        caller,
-        RemovalPage.ofAll(caller, reviews(caller, false, 1).total(), FormData.empty(), List.of()));
+    return removeAllFlow(manager()).show();
   }
 
   @POST
   @Path("removal")
-  public Response removeAll(FormData form) {
-    Caller caller = businessUnit();
-    String typed = form.text("reviews").replace(",", "");
-    int reviews = typed.matches("\\d{1,9}") ? Integer.parseInt(typed) : 0;
-    return OutcomePage.of(
-        historyService.removeAll(
-            caller.user(),
-            new HistoryCommand.RemoveAllHistory(reviews, form.text("reason")),
-            options(form)),
-        removed ->
-            PageResponses.redirectTo(HistoryListPage.url(caller), FlashMessage.HISTORY_REMOVED),
-        (status, reasons) ->
-            showForm(
-                status,
-                caller,
-                RemovalPage.ofAll(
-                    caller, reviews(caller, false, 1).total(), form, errors(reasons))));
+  public Response removeAll(FormData data) {
+    Caller caller = manager();
+    HistoryCommand.RemoveAllHistory command =
+        new HistoryCommand.RemoveAllHistory(
+            REVIEWS.find(data).orElse(0), REASON.find(data).orElse(""));
+    return removeAllFlow(caller)
+        .submit(
+            data,
+            options -> historyService.removeAll(user(), command, options),
+            HistoryListPage.url(caller),
+            FlashMessage.HISTORY_REMOVED);
   }
 
-  private Response showForm(int status, Caller caller, RemovalPage form) {
-    return PageResponses.show(
-        status,
-        "history/removal.vm",
-        HistoryListPage.subpage(caller, form.title()).failing(status != 200),
-        form);
+  private FormFlow removeAllFlow(Caller caller) {
+    return removalFlow(caller, () -> RemovalPage.ofAll(caller, reviews(caller, false, 1).total()))
+        .controls(REVIEWS);
+  }
+
+  private static FormFlow removalFlow(Caller caller, Supplier<RemovalPage> removal) {
+    return FormFlow.of(form -> page(caller, removal.get())).controls(REASON);
+  }
+
+  private static FormPage page(Caller caller, RemovalPage removal) {
+    return new FormPage(
+        "history/removal.vm", HistoryListPage.subpage(caller, removal.title()), removal);
   }
 
   private static Optional<PastItem> item(PastReview review, String id) {
     return id.isEmpty()
         ? Optional.empty()
         : Optional.of(review.item(id).orElseThrow(NotFoundException::new));
-  }
-
-  private static CommandOptions options(FormData form) {
-    return new CommandOptions(
-        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
-  }
-
-  private static List<FieldError> errors(List<Reason> reasons) {
-    return reasons.stream()
-        .map(reason -> FieldError.of(reason, reason.field().orElse("")))
-        .toList();
   }
 
   private ListRows.Page<PastReviewView> reviews(Caller caller, boolean onlyDue, int page) {
@@ -172,7 +156,9 @@ public class HistoryController extends AbstractController {
     return historyService.view(caller.user(), id).orElseThrow(NotFoundException::new);
   }
 
-  private Caller businessUnit() {
-    return Optional.of(caller()).filter(Caller::inBusinessUnit).orElseThrow(NotFoundException::new);
+  private Caller manager() {
+    Caller caller = caller();
+    require(caller.canManageHistory());
+    return caller;
   }
 }

@@ -9,7 +9,9 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.HistoryContents;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.common.Link;
@@ -56,7 +58,7 @@ public record HistoryListPage(
   }
 
   static String count(long number, String noun) {
-    return String.format(Locale.UK, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+    return String.format(Locale.UK, "%,d %s", number, Plural.choose(number, noun, noun + "s"));
   }
 
   /** Returns the URL of the list. */
@@ -74,7 +76,7 @@ public record HistoryListPage(
     return new HistoryListPage(
         url,
         Arrays.stream(HistoryContents.values())
-            .filter(contents -> caller.inBusinessUnit() && !caller.closed())
+            .filter(contents -> HistoryService.canImport(caller))
             .filter(contents -> page.total() > 0 || contents == HistoryContents.REVIEWS)
             .map(
                 contents ->

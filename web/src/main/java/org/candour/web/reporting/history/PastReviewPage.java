@@ -9,6 +9,7 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.common.Urls;
@@ -59,7 +60,7 @@ public record PastReviewPage(
         items(view, review.items(PastItem.Kind.FINDING)),
         items(view, review.items(PastItem.Kind.RECOMMENDATION)),
         items(view, review.actionsFor("")),
-        caller.inBusinessUnit()
+        caller.canManageHistory()
             ? HistoryListPage.url(caller) + Urls.of(review.id(), "removal")
             : "");
   }
@@ -67,37 +68,29 @@ public record PastReviewPage(
   private static List<Detail> details(PastReviewView view) {
     PastReview review = view.review();
     PastReview.Dates dates = review.dates();
-    return Stream.of(
+    String outcome =
+        view.summary().decision().map(ReviewSummary.Decision::label).orElse("Not recorded");
+    String disposal = view.isDueForDisposal() ? ". It is due for disposal" : "";
+    List<Detail> details =
+        List.of(
             new Detail("Referred", LondonTime.format(dates.received())),
-            new Detail(
-                "Outcome",
-                view.summary()
-                    .decision()
-                    .map(ReviewSummary.Decision::label)
-                    .orElse("Not recorded")),
+            new Detail("Outcome", outcome),
             new Detail("Decided", day(dates.decided())),
             new Detail("Outcome sent", day(dates.reported())),
             new Detail(
-                "Time limit",
-                view.summary()
-                    .limit()
-                    .map(
-                        limit ->
-                            (limit.onTime().orElse(false) ? "Met" : "Missed")
-                                + ". Under your current policy it ends on "
-                                + LondonTime.format(limit.due()))
-                    .orElse("")),
+                "Time limit", view.summary().limit().map(PastReviewPage::describe).orElse("")),
             new Detail("Signed off", day(dates.signedOff())),
             new Detail("Published", day(dates.published())),
             new Detail("Closed", day(dates.ended())),
             new Detail("Themes", String.join(", ", view.names().themes(review.themes()))),
             new Detail("Notes", review.notes()),
-            new Detail(
-                "Kept until",
-                day(view.keptUntil())
-                    + (view.isDueForDisposal() ? ". It is due for disposal" : "")))
-        .filter(detail -> !detail.value().isEmpty())
-        .toList();
+            new Detail("Kept until", day(view.keptUntil()) + disposal));
+    return details.stream().filter(detail -> !detail.value().isEmpty()).toList();
+  }
+
+  private static String describe(FirstLimit limit) {
+    String result = limit.onTime().orElse(false) ? "Met" : "Missed";
+    return result + ". Under your current policy it ends on " + LondonTime.format(limit.due());
   }
 
   private static List<Item> items(PastReviewView view, List<PastItem> items) {
@@ -107,11 +100,12 @@ public record PastReviewPage(
   private static Item item(PastReviewView view, PastItem item) {
     PastItem.Progress progress = item.progress();
     boolean action = item.kind() == PastItem.Kind.ACTION;
+    String practice = item.goodPractice() ? "Good practice" : "";
     return new Item(
         item.id(),
         item.number(),
         item.text(),
-        action ? progress.status().label() : item.goodPractice() ? "Good practice" : "",
+        action ? progress.status().label() : practice,
         !action || progress.status() == ActionSummary.Status.REPORTED_DONE ? "green" : "grey",
         Stream.of(
                 view.names().agency(progress.agency()),

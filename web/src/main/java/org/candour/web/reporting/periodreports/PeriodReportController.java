@@ -1,5 +1,7 @@
 package org.candour.web.reporting.periodreports;
 
+import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -10,15 +12,21 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
@@ -28,9 +36,11 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +51,14 @@ import org.jspecify.annotations.Nullable;
 public class PeriodReportController extends AbstractController {
 
   private static final String REPORT = "{register}/{period}";
+
+  private static final Control<String> TEXT = Control.text("text");
+  private static final Control<PersonId> AUTHOR =
+      Control.text("author")
+          .parse(PersonId::of, "Select who will write this section")
+          .required("Select who will write this section");
+  private static final Control<LocalDate> DUE =
+      Control.date("due", "The due date").required("Enter the due date");
 
   @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
@@ -69,7 +87,8 @@ public class PeriodReportController extends AbstractController {
       @PathParam("register") String type,
       @PathParam("period") String period,
       @QueryParam("done") @Nullable String done) {
-    return show(200, require(new ReportKey(type, period)), List.of(), done);
+    PeriodReportView report = open(new ReportKey(type, period));
+    return FormFlow.of(form -> reportPage(report, done)).show();
   }
 
   /** Sends the report for approval. */
@@ -77,30 +96,34 @@ public class PeriodReportController extends AbstractController {
   @Path(REPORT)
   @Heavy
   public Response send(
-      @PathParam("register") String type, @PathParam("period") String period, FormData fields) {
+      @PathParam("register") String type, @PathParam("period") String period, FormData data) {
     ReportKey key = new ReportKey(type, period);
-    return OutcomePage.of(
-        periodReportService.send(
-            user(), key, attachments, CommandOptions.now().confirmingMatches(fields.matchReason())),
-        report -> PageResponses.redirectTo(url(key), FlashMessage.PERIOD_REPORT_SENT),
-        (status, reasons) -> {
-          PeriodReportView report = require(key);
-          return show(
-              status,
-              report,
-              reasons.stream()
-                  .map(
-                      reason ->
-                          FieldError.of(
-                              reason,
-                              reason
-                                  .field()
-                                  .flatMap(report::section)
-                                  .map(section -> "section-" + section.id())
-                                  .orElse("")))
-                  .toList(),
-              null);
-        });
+    return FormFlow.of(form -> reportPage(open(key), null))
+        .refusals(reasons -> atSections(open(key), reasons))
+        .submit(
+            data,
+            options ->
+                periodReportService.send(
+                    user(),
+                    key,
+                    attachments,
+                    CommandOptions.now().confirmingMatches(data.matchReason())),
+            url(key),
+            FlashMessage.PERIOD_REPORT_SENT);
+  }
+
+  private static List<FieldError> atSections(PeriodReportView report, List<Reason> reasons) {
+    List<FieldError> errors = new ArrayList<>();
+    for (Reason reason : reasons) {
+      String anchor =
+          reason
+              .field()
+              .flatMap(report::section)
+              .map(section -> "section-" + section.id())
+              .orElse("");
+      errors.add(FieldError.of(reason, anchor));
+    }
+    return errors;
   }
 
   @GET
@@ -127,9 +150,9 @@ public class PeriodReportController extends AbstractController {
       @PathParam("period") String period,
       @PathParam("section") String id) {
     ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = require(key);
+    PeriodReportView report = open(key);
     return report.section(id).orElseThrow(NotFoundException::new).canWrite() || report.canRequest()
-        ? showSection(200, report, id, FormData.empty(), false, List.of())
+        ? FormFlow.of(form -> sectionPage(report, id, false)).show()
         : PageResponses.redirectTo(url(key));
   }
 
@@ -141,76 +164,60 @@ public class PeriodReportController extends AbstractController {
       @PathParam("register") String type,
       @PathParam("period") String period,
       @PathParam("section") String id,
-      FormData form) {
+      FormData data) {
     ReportKey key = new ReportKey(type, period);
-    SectionForm section = new SectionForm(id, form);
-    if (!section.errors().isEmpty()) {
-      return showSection(422, require(key), id, form, false, section.errors());
-    }
-    Outcome<PeriodReportView> outcome =
-        periodReportService.execute(
-            user(),
-            key,
-            section.command(),
-            CommandOptions.now().confirmingMatches(form.matchReason()));
-    if (outcome instanceof Outcome.Changed<PeriodReportView> changed) {
-      return showSection(
-          409,
-          changed.current(),
-          id,
-          form,
-          true,
-          List.of(
-              FieldError.input(
-                  SectionForm.TEXT,
-                  "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.")));
-    }
-    return OutcomePage.of(
-        outcome,
-        report ->
-            PageResponses.redirectTo(
-                url(key),
-                section.isRequest()
-                    ? FlashMessage.REPORT_SECTION_REQUESTED
-                    : FlashMessage.REPORT_SAVED),
-        (status, reasons) ->
-            showSection(
-                status,
-                require(key),
-                id,
-                form,
-                false,
-                reasons.stream().map(section::error).toList()));
+    return data.is("do", "request") ? requestSection(key, id, data) : saveSection(key, id, data);
   }
 
-  private Response show(
-      int status, PeriodReportView report, List<FieldError> errors, @Nullable String done) {
-    return PageResponses.show(
-        status,
+  private Response requestSection(ReportKey key, String id, FormData data) {
+    Supplier<PeriodReportCommand> command =
+        () -> new PeriodReportCommand.RequestSection(id, AUTHOR.get(data), DUE.get(data));
+    return FormFlow.of(form -> sectionPage(open(key), id, false))
+        .controls(AUTHOR, DUE)
+        .submit(
+            data,
+            options -> periodReportService.execute(user(), key, command.get(), options),
+            url(key),
+            FlashMessage.REPORT_SECTION_REQUESTED);
+  }
+
+  private Response saveSection(ReportKey key, String id, FormData data) {
+    PeriodReportCommand command =
+        new PeriodReportCommand.WriteSection(
+            id, TEXT.find(data).orElse(""), numberOrZero(data.text("revision")));
+    Outcome<PeriodReportView> outcome =
+        periodReportService.execute(
+            user(), key, command, CommandOptions.now().confirmingMatches(data.matchReason()));
+    if (outcome instanceof Outcome.Changed<PeriodReportView> changed) {
+      String message =
+          "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
+      return FormFlow.of(form -> sectionPage(changed.current(), id, true))
+          .conflict(data, List.of(FieldError.input(TEXT.name(), message)));
+    }
+    return FormFlow.of(form -> sectionPage(open(key), id, false))
+        .refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList())
+        .submit(data, options -> outcome, url(key), FlashMessage.REPORT_SAVED);
+  }
+
+  private FormPage reportPage(PeriodReportView report, @Nullable String done) {
+    return new FormPage(
         "periodreports/report.vm",
         Page.of(report.caller(), MenuSection.BUSINESS, report.title())
             .withBreadcrumbs(reports())
-            .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        PeriodReportPage.of(report, errors));
+        PeriodReportPage.of(report));
   }
 
-  private Response showSection(
-      int status,
-      PeriodReportView report,
-      String id,
-      FormData form,
-      boolean conflict,
-      List<FieldError> errors) {
+  private FormPage sectionPage(PeriodReportView report, String id, boolean conflict) {
     PeriodReportView.Section section = report.section(id).orElseThrow(NotFoundException::new);
     List<PeriodReportService.Author> authors =
         periodReportService.authors(
-            report.caller().user(), new ReportKey(report.type().id(), report.period().id()), id);
-    return PageResponses.show(
-        status,
+            user(), new ReportKey(report.type().id(), report.period().id()), id);
+    return new FormPage(
         "periodreports/section.vm",
-        subpage(report, section.heading()).failing(!errors.isEmpty()),
-        SectionPage.of(report, section, authors, form, conflict, errors));
+        subpage(report, section.heading()),
+        SectionPage.of(report, section, authors, conflict));
   }
 
   private Page subpage(PeriodReportView report, String title) {
@@ -226,7 +233,7 @@ public class PeriodReportController extends AbstractController {
     return Urls.of("p", partnership, "reports", key.type(), key.period());
   }
 
-  private PeriodReportView require(ReportKey key) {
+  private PeriodReportView open(ReportKey key) {
     return periodReportService.view(user(), key).orElseThrow(NotFoundException::new);
   }
 }

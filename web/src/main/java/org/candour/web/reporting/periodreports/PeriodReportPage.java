@@ -9,8 +9,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of an annual or highlight report.
@@ -33,8 +31,7 @@ public record PeriodReportPage(
     boolean whole,
     List<Section> sections,
     List<GapGroup> gaps,
-    List<String> differences,
-    ErrorSummary errors) {
+    List<String> differences) {
 
   /**
    * One section. Its request is empty text if none is outstanding, as is its URL if it is
@@ -58,7 +55,7 @@ public record PeriodReportPage(
   /** What one section cannot yet evidence. */
   public record GapGroup(Link section, boolean blocksSending, List<String> gaps) {}
 
-  public static PeriodReportPage of(PeriodReportView report, List<FieldError> errors) {
+  public static PeriodReportPage of(PeriodReportView report) {
     String base = Urls.of("p", report.caller().user().partnership().value());
     boolean started = report.reference().isPresent();
     return new PeriodReportPage(
@@ -84,19 +81,10 @@ public record PeriodReportPage(
         report.whole(),
         report.sections().stream().map(section -> section(report, section)).toList(),
         report.sections().stream()
-            .map(
-                section ->
-                    new GapGroup(
-                        Link.to(section.heading(), "#section-" + section.id()),
-                        section.isMissing(),
-                        report.gaps().stream()
-                            .filter(gap -> gap.section().equals(section.id()))
-                            .map(PeriodReportView.Gap::text)
-                            .toList()))
+            .map(section -> gapGroup(report, section))
             .filter(group -> !group.gaps().isEmpty())
             .toList(),
-        report.differences(),
-        ErrorSummary.of(errors));
+        report.differences());
   }
 
   static Section section(PeriodReportView report, PeriodReportView.Section section) {
@@ -120,19 +108,30 @@ public record PeriodReportPage(
             ? url(report) + Urls.of("sections", section.id())
             : "",
         section.canWrite(),
-        section.tables().stream()
-            .map(
-                table ->
-                    new Table(
-                        table,
-                        table.kind() != ReportTable.Kind.LIST,
-                        table.chart().flatMap(Chart::toHtml).map(SafeHtml::new).stream().toList(),
-                        table.kind() == ReportTable.Kind.LIST
-                                && report.frozenOn().isEmpty()
-                                && table.lines().stream().allMatch(line -> line.sources().isEmpty())
-                            ? ""
-                            : url(report) + Urls.of("tables", table.id())))
-            .toList());
+        section.tables().stream().map(table -> table(report, table)).toList());
+  }
+
+  private static Table table(PeriodReportView report, ReportTable table) {
+    boolean figures = table.kind() != ReportTable.Kind.LIST;
+    boolean hasSources =
+        figures
+            || report.frozenOn().isPresent()
+            || table.lines().stream().anyMatch(line -> !line.sources().isEmpty());
+    return new Table(
+        table,
+        figures,
+        table.chart().flatMap(Chart::toHtml).map(SafeHtml::new).stream().toList(),
+        hasSources ? url(report) + Urls.of("tables", table.id()) : "");
+  }
+
+  private static GapGroup gapGroup(PeriodReportView report, PeriodReportView.Section section) {
+    List<String> gaps =
+        report.gaps().stream()
+            .filter(gap -> gap.section().equals(section.id()))
+            .map(PeriodReportView.Gap::text)
+            .toList();
+    return new GapGroup(
+        Link.to(section.heading(), "#section-" + section.id()), section.isMissing(), gaps);
   }
 
   static String url(PeriodReportView report) {

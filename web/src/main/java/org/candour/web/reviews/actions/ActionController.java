@@ -10,35 +10,35 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import java.util.List;
-import org.candour.application.Casework;
+import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.http.MaxBodySize;
-import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.CommandForm;
-import org.candour.web.cases.CommandFormHandler;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -47,119 +47,155 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ActionController extends AbstractController {
+  private static final Control<Progress> PROGRESS =
+      Control.choice(
+          "progress", List.of(Progress.values()), ActionPage::code, "Select the progress made");
+  private static final Control<String> TEXT = Control.narrative("text", "The reason");
+  private static final Control<String> OWNER = Control.text("owner");
+  private static final Control<LocalDate> BY =
+      Control.date("by", "The due date").required("Enter the due date");
+  private static final Control<String> REASON = Control.narrative("reason", "The reason");
+
   @Inject ActionService actionService;
   @Inject CaseService caseService;
   @Inject AccessService accessService;
-  @Inject Casework casework;
 
   @PathParam("number")
   String number = "";
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    return show(200, open(), FormData.empty(), List.of(), done);
+    ActionView view = open();
+    return flow(view, done).show(withOwnerAndDueDate(FormData.empty(), view.action()));
   }
 
   /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData formData) {
+  public Response send(FormData sent) {
     ActionView view = open();
-    ActionForm actionForm = new ActionForm(view.action().action(), formData);
-    List<FieldError> errors = actionForm.validate();
-    return errors.isEmpty()
-        ? OutcomePage.of(
-            execute(view, actionForm, CommandOptionFields.options(formData)),
-            now -> PageResponses.redirectTo(url(view), FlashMessage.RECORDED),
-            (status, reasons) ->
-                show(
-                    status,
-                    open(),
-                    formData,
-                    reasons.stream().map(ActionController::toFieldError).toList(),
-                    null))
-        : show(422, view, formData, errors, null);
+    ActionStatus action = view.action();
+    FormData data = sent.is("do", "change") ? sent : withOwnerAndDueDate(sent, action);
+    FormFlow flow = flow(view, null).reloading(() -> flow(open(), null));
+    String url = ActionPage.url(view.caller(), view.reference(), action);
+    return switch (data.text("do")) {
+      case "report" ->
+          flow.controls(TEXT, PROGRESS)
+              .submit(
+                  data,
+                  options -> actionService.report(user(), view.reference(), report(data), options),
+                  url,
+                  FlashMessage.RECORDED);
+      case "accept", "reopen" -> submit(flow.controls(TEXT), data, this::answer, url);
+      case "change" -> submit(flow.controls(REASON, BY), data, this::change, url);
+      default -> throw new NotFoundException();
+    };
   }
 
   @GET
   @Path("{form: measure|book|check}")
   public Response impactForm(@PathParam("form") String form) {
-    return impactHandler(form).show();
+    CaseView view = openCase();
+    ActionStatus action = actionToManage(view);
+    return switch (form) {
+      case "measure" -> new MeasureForm(view, action).flow().show();
+      case "book" -> new ImpactCheckForms(view, action).bookingFlow().show();
+      default -> new ImpactCheckForms(view, action).resultFlow().show();
+    };
   }
 
   @POST
   @Path("{form: measure|book|check}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response impact(@PathParam("form") String form, FormData sent) {
-    return impactHandler(form).submit(sent);
-  }
-
-  private CommandFormHandler impactHandler(String form) {
+  public Response impact(@PathParam("form") String form, FormData data) {
     CaseView view = openCase();
-    ActionStatus action =
-        view.assessment()
-            .plan()
-            .action(ActionView.id(number))
-            .filter(found -> view.caller().inBusinessUnit())
-            .orElseThrow(NotFoundException::new);
-    CommandForm chosen =
-        switch (form) {
-          case "measure" -> PlanForms.measure(action);
-          case "book" -> PlanForms.booking(action);
-          default -> PlanForms.result(action);
-        };
-    String url = CaseHeader.url(view.caller(), view.reference()) + Urls.of("actions", number);
-    return new CommandFormHandler(casework, view, chosen, url + Urls.of(form), url);
+    ActionStatus action = actionToManage(view);
+    ImpactCheckForms checks = new ImpactCheckForms(view, action);
+    String url = ActionPage.url(view.caller(), view.reference(), action);
+    return switch (form) {
+      case "measure" -> setMeasure(new MeasureForm(view, action), data, url);
+      case "book" -> submit(checks.bookingFlow(), data, checks::bookingCommand, url);
+      default -> submit(checks.resultFlow(), data, checks::resultCommand, url);
+    };
   }
 
-  private Outcome<?> execute(ActionView view, ActionForm form, CommandOptions options) {
-    if (form.isReport()) {
-      return actionService.report(view.caller().user(), view.reference(), form.report(), options);
+  private Response setMeasure(MeasureForm form, FormData data, String nextUrl) {
+    if (form.isUnchanged(data)) {
+      return form.flow().ifValid(data, () -> PageResponses.redirectTo(nextUrl));
     }
-    CaseCommand command = form.command().orElseThrow(NotFoundException::new);
-    return caseService.execute(view.caller().user(), view.reference(), command, options);
+    return submit(form.flow(), data, form::command, nextUrl);
   }
 
-  private static FieldError toFieldError(Reason reason) {
-    return FieldError.of(
-        reason,
+  private Response submit(
+      FormFlow flow, FormData data, Function<FormData, CaseCommand> command, String nextUrl) {
+    return flow.submit(
+        data,
+        options -> caseService.execute(user(), reference, command.apply(data), options),
+        nextUrl,
+        FlashMessage.RECORDED);
+  }
+
+  private ActionReportCommand.ReportAction report(FormData data) {
+    return new ActionReportCommand.ReportAction(
+        ActionView.id(number), PROGRESS.get(data), TEXT.find(data).orElse(""));
+  }
+
+  private CaseCommand answer(FormData data) {
+    boolean accepted = data.is("do", "accept");
+    Optional<String> stillToDo =
+        accepted ? Optional.empty() : Optional.of(TEXT.find(data).orElse(""));
+    return new ActionCommand.AnswerAction(ActionView.id(number), accepted, stillToDo);
+  }
+
+  private CaseCommand change(FormData data) {
+    ActionOwner owner = ActionOwner.parse(OWNER.find(data).orElse(""));
+    return new ActionCommand.ChangeAction(
+        ActionView.id(number),
+        owner.agency(),
+        owner.person(),
+        BY.get(data),
+        REASON.find(data).orElse(""));
+  }
+
+  private static FormData withOwnerAndDueDate(FormData data, ActionStatus action) {
+    return data.with(OWNER.name(), ActionOwner.code(action.agency(), action.person()))
+        .with(BY.name(), action.by());
+  }
+
+  private FormFlow flow(ActionView view, @Nullable String done) {
+    return FormFlow.of(form -> page(view, done))
+        .refusals(reasons -> reasons.stream().map(ActionController::atControl).toList());
+  }
+
+  private static FieldError atControl(Reason reason) {
+    Control<?> control =
         switch (reason.field().orElse("")) {
-          case "agency", "person" -> ActionForm.OWNER;
-          case "by" -> ActionForm.BY;
-          case "reason" -> ActionForm.REASON;
-          default -> ActionForm.TEXT;
-        });
+          case "agency", "person" -> OWNER;
+          case "by" -> BY;
+          case "reason" -> REASON;
+          default -> TEXT;
+        };
+    return FieldError.of(reason, control.name());
   }
 
-  private static String url(ActionView view) {
-    return Urls.of(
-        "p",
-        view.caller().user().partnership().value(),
-        "cases",
-        view.reference(),
-        "actions",
-        view.number());
-  }
-
-  private Response show(
-      int status,
-      ActionView view,
-      FormData formData,
-      List<FieldError> errors,
-      @Nullable String done) {
-    String list = Urls.of("p", view.caller().user().partnership().value(), "actions");
+  private FormPage page(ActionView view, @Nullable String done) {
+    Caller caller = view.caller();
     List<AgencyRepresentatives> agencies =
-        view.caller().inBusinessUnit()
-            ? accessService.contacts(view.caller().user(), view.reference())
-            : List.of();
-    return PageResponses.show(
-        status,
+        caller.canManageCases() ? accessService.contacts(user(), view.reference()) : List.of();
+    return new FormPage(
         "actions/action.vm",
-        Page.of(view.caller(), MenuSection.ACTIONS, "Action " + view.number())
-            .withBreadcrumbs(Link.to("Actions", list))
-            .failing(!errors.isEmpty())
+        Page.of(caller, MenuSection.ACTIONS, "Action " + view.number())
+            .withBreadcrumbs(ActionsPage.link(caller))
             .withBanner(FlashMessage.textFor(done)),
-        ActionPage.of(view, url(view), agencies, formData, errors, LondonTime.dayOf(now())));
+        ActionPage.of(view, agencies, LondonTime.dayOf(now())));
+  }
+
+  private ActionStatus actionToManage(CaseView view) {
+    require(view.caller().canManageCases());
+    return view.assessment()
+        .plan()
+        .action(ActionView.id(number))
+        .orElseThrow(NotFoundException::new);
   }
 
   private ActionView open() {

@@ -23,7 +23,7 @@ public record ActionLine(
     String href,
     String reference,
     String caseHref,
-    String what,
+    String description,
     String owner,
     String day,
     Badge badge,
@@ -51,7 +51,7 @@ public record ActionLine(
         view.isDone() ? "" : view.latestReport(),
         view.isDone() ? view.latestReport() : "",
         view.recommendation().orElse(""),
-        view.came().stream().findFirst().orElse(""),
+        view.origin().stream().findFirst().orElse(""),
         view.measure(),
         view.checkResult(),
         ownership(view));

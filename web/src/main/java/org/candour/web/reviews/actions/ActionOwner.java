@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
+import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.form.Question.Pick;
 
 /**
  * An action's owner as encoded in one form field: an agency, or a person in that agency.
@@ -29,30 +29,23 @@ record ActionOwner(String agency, Optional<PersonId> person) {
   }
 
   /** An option group: an agency and its people. */
-  public record Group(String label, List<Pick> picks) {}
+  public record Group(String label, List<Option> options) {}
 
   /** Returns all owner options, grouped by agency. */
-  static List<Group> groups(List<AgencyRepresentatives> agencies, String picked) {
-    return agencies.stream()
-        .map(agencyRepresentatives -> group(agencyRepresentatives, picked))
-        .toList();
+  static List<Group> groups(List<AgencyRepresentatives> agencies) {
+    return agencies.stream().map(ActionOwner::group).toList();
   }
 
-  private static Group group(AgencyRepresentatives agencyRepresentatives, String picked) {
-    List<Pick> picks = new ArrayList<>();
-    picks.add(pick(agencyRepresentatives.agency(), agencyRepresentatives.name(), picked));
-    Stream.concat(agencyRepresentatives.named().stream(), agencyRepresentatives.others().stream())
-        .forEach(
-            representative ->
-                picks.add(
-                    pick(
-                        agencyRepresentatives.agency() + "/" + representative.person(),
-                        representative.name() + ", " + agencyRepresentatives.name(),
-                        picked)));
-    return new Group(agencyRepresentatives.name(), picks);
-  }
-
-  private static Pick pick(String value, String label, String picked) {
-    return new Pick(value, label, value.equals(picked));
+  private static Group group(AgencyRepresentatives agency) {
+    List<Option> options = new ArrayList<>();
+    options.add(new Option(agency.agency(), agency.name()));
+    Stream.concat(agency.named().stream(), agency.others().stream())
+        .map(
+            contact ->
+                new Option(
+                    agency.agency() + "/" + contact.person(),
+                    contact.name() + ", " + agency.name()))
+        .forEach(options::add);
+    return new Group(agency.name(), options);
   }
 }

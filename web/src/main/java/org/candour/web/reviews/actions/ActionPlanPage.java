@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
@@ -18,11 +19,14 @@ import org.candour.web.common.Badge;
  * View model of a case's action plan: each recommendation with its actions, then the actions that
  * address none.
  *
- * @param told the parties that the policy requires to be notified of the plan
+ * @param notifications the parties that the policy requires to be notified of the plan
  * @param add the URL for adding more; empty if the user may not add any
  */
 public record ActionPlanPage(
-    CaseHeader head, List<Part> parts, List<PlanNotificationDuties.Duty> told, String add) {
+    CaseHeader head,
+    List<Part> parts,
+    List<PlanNotificationDuties.Duty> notifications,
+    String add) {
 
   /**
    * A recommendation with its actions.
@@ -47,14 +51,8 @@ public record ActionPlanPage(
       List<ActionView> actions,
       Map<String, EarlierPanel.OfRecommendation> learning,
       LocalDate today) {
-    String base = CaseHeader.url(view.caller(), view.reference()) + "/actions";
-    String add =
-        view.caller().inBusinessUnit()
-                && !view.caller().closed()
-                && view.assessment().mistake().isEmpty()
-                && !view.assessment().reviews().isEmpty()
-            ? base + "/add"
-            : "";
+    String base = url(view);
+    String add = ActionView.canAddTo(view) ? base + "/add" : "";
     List<Part> parts = new ArrayList<>();
     for (ActionPlan.Recommendation recommendation : view.assessment().plan().recommendations()) {
       String id = recommendation.recommendation();
@@ -78,20 +76,24 @@ public record ActionPlanPage(
         CaseHeader.of(view, "/actions"), parts, PlanNotificationDuties.of(view), add);
   }
 
+  static String url(CaseView view) {
+    return CaseHeader.url(view.caller(), view.reference()) + "/actions";
+  }
+
   private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
     boolean unanswered = plan.unanswered().contains(recommendation);
-    return plan.response(recommendation)
-        .map(
-            response ->
-                unanswered
-                    ? new Badge(Badge.Look.RISK, response.label() + ", needs an action")
-                    : new Badge(
-                        recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE,
-                        response.label()))
-        .orElse(
-            unanswered
-                ? new Badge(Badge.Look.RISK, "Awaiting a response")
-                : new Badge(Badge.Look.REST, "Action planned, no response recorded"));
+    Optional<String> response =
+        plan.response(recommendation).map(RecommendationAnswered.Response::label);
+    if (unanswered) {
+      return new Badge(
+          Badge.Look.RISK,
+          response.map(label -> label + ", needs an action").orElse("Awaiting a response"));
+    }
+    if (response.isEmpty()) {
+      return new Badge(Badge.Look.REST, "Action planned, no response recorded");
+    }
+    return new Badge(
+        recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE, response.get());
   }
 
   private static String reason(ActionPlan.Recommendation recommendation) {

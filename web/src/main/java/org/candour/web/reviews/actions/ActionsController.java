@@ -5,15 +5,17 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
@@ -26,6 +28,8 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Lists actions across all cases, and as a printable report for a board. */
@@ -56,49 +60,62 @@ public class ActionsController extends AbstractController {
   @GET
   public Response list(
       @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
-    Caller caller = caller();
+    return flow(caller(), page, done).show();
+  }
+
+  private FormFlow flow(Caller caller, int page, @Nullable String done) {
     ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
-    return PageResponses.show(
-        "actions/actions.vm",
-        Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
-        ActionsPage.of(
-            actionService.list(caller.user(), criteria, Math.max(1, page)),
-            caller,
-            criteria,
-            LondonTime.dayOf(now())));
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "actions/actions.vm",
+                Page.of(caller, MenuSection.ACTIONS, "Actions")
+                    .withBanner(FlashMessage.textFor(done)),
+                ActionsPage.of(
+                    actionService.list(user(), criteria, Math.max(1, page)),
+                    caller,
+                    criteria,
+                    LondonTime.dayOf(now()))));
   }
 
   /** Sends reminders for all overdue actions, with one command per case. */
   @POST
-  public Response remind(FormData formData) {
+  public Response remind(FormData data) {
     Caller caller = caller();
-    if (!caller.inBusinessUnit() || !formData.is("do", "remind")) {
-      throw new NotFoundException();
-    }
-    actionService
-        .overdue(caller.user())
-        .forEach(
-            (reference, actions) ->
-                caseService.execute(
-                    caller.user(),
-                    reference,
-                    new ActionCommand.RemindActions(actions),
-                    options(formData, reference)));
-    return PageResponses.redirectTo(
-        ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
-        email.isEnabled(caller) ? FlashMessage.REMINDED : FlashMessage.NOT_REMINDED);
+    require(caller.canManageCases() && data.is("do", "remind"));
+    return flow(caller, 1, null)
+        .submit(
+            data,
+            this::remindOwners,
+            ActionsPage.base(caller)
+                + "?which="
+                + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
+            email.isEnabled(caller) ? FlashMessage.REMINDED : FlashMessage.NOT_REMINDED);
+  }
+
+  /** Returns the cases with overdue actions. A refusal in one does not stop the others. */
+  private Outcome<Set<String>> remindOwners(CommandOptions options) {
+    Map<String, Set<String>> overdue = actionService.overdue(user());
+    overdue.forEach(
+        (reference, actions) ->
+            caseService.execute(
+                user(),
+                reference,
+                new ActionCommand.RemindActions(actions),
+                forCase(options, reference)));
+    return new Outcome.Done<>(overdue.keySet());
   }
 
   /**
    * Derives an idempotency key for each case, so that submitting twice sends no second reminder.
    */
-  private static CommandOptions options(FormData formData, String reference) {
+  private static CommandOptions forCase(CommandOptions options, String reference) {
     return new CommandOptions(
         EntryBasis.ACT,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        formData.key().map(key -> key + "-" + reference));
+        options.key().map(key -> key + "-" + reference));
   }
 
   /** Shows all matching actions on one page, grouped by recommendation. */

@@ -1,150 +1,171 @@
 package org.candour.web.reviews.actions;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionCommand.AgreeActions.Agreed;
-import org.candour.application.common.command.CaseCommand;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.EventTime;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /**
- * The submitted form that adds a recommendation and several actions at once. It has a fixed number
- * of slots, and empty slots are ignored.
+ * The form that adds a recommendation and several actions at once. It has a fixed number of slots
+ * for actions, and empty slots are ignored.
  */
-record AddActionsForm(FormData formData) {
-  static final String RECOMMENDATION = "recommendation";
-  static final String RECOMMENDS = "recommends";
-  static final String HOW = "how";
+final class AddActionsForm {
+  static final Control<String> RECOMMENDATION = Control.text("recommendation");
 
-  /** The field that holds the source review, optionally followed by a slash and the step. */
-  static final String FROM = "from";
+  /** The source review, optionally followed by a slash and the step. */
+  private static final Control<String> FROM = Control.text("from");
 
-  /** A field name prefix, followed by the slot number. */
-  static final String WHAT = "what-";
+  private static final Control<String> RECOMMENDS = Control.narrative("recommends", "The reason");
+  private static final Control<String> HOW = Control.narrative("how", "The reason");
+  private static final List<Slot> SLOTS = IntStream.rangeClosed(1, 6).mapToObj(Slot::new).toList();
 
-  static final String OWNER = "owner-";
-  static final String BY = "by-";
-  static final String MEASURE = "measure-";
-  static final String TYPE = "type-";
+  /** The controls of one action. */
+  private record Slot(int number) {
+    Control<String> description() {
+      return Control.narrative("what-" + number, "The reason")
+          .required("Enter what needs to be done");
+    }
 
-  /** The number of action slots on the page. */
-  static final int ROOM = 6;
+    Control<String> measure() {
+      return Control.narrative("measure-" + number, "The reason");
+    }
 
-  private boolean filled(int number) {
-    return !formData.text(WHAT + number).isEmpty()
-        || !formData.text(OWNER + number).isEmpty()
-        || !formData.text(MEASURE + number).isEmpty()
-        || hasDate(number);
+    Control<ActionOwner> owner() {
+      return Control.text("owner-" + number).required("Select an owner").map(ActionOwner::parse);
+    }
+
+    Control<String> type() {
+      return Control.text("type-" + number);
+    }
+
+    Control<LocalDate> due() {
+      return Control.date("by-" + number, "The due date");
+    }
+
+    boolean hasText(FormData data) {
+      return isEntered(description(), data)
+          || isEntered(measure(), data)
+          || isEntered(owner(), data);
+    }
+
+    boolean isFilled(FormData data) {
+      return hasText(data) || due().find(data).isPresent() || due().error(data).isPresent();
+    }
+
+    Agreed action(FormData data) {
+      ActionOwner owner = owner().get(data);
+      return new Agreed(
+          description().get(data),
+          owner.agency(),
+          owner.person(),
+          due().get(data),
+          measure().find(data),
+          type().find(data));
+    }
   }
 
-  private boolean hasDate(int number) {
-    DateInput day = DateInput.read(BY + number, formData);
-    return day.when().isPresent() || day.errors().isPresent();
+  private AddActionsForm() {}
+
+  static FormFlow flow(
+      CaseView view, Supplier<List<AgencyRepresentatives>> agencies, FormData data) {
+    FormFlow flow =
+        FormFlow.of(form -> page(view, agencies.get(), data))
+            .acceptingPastEvent()
+            .controls(RECOMMENDS, HOW)
+            .check(AddActionsForm::missingRecommendation);
+    for (Slot slot : filledSlots(data)) {
+      flow.controls(
+          slot.description(),
+          slot.measure(),
+          slot.owner(),
+          slot.due().required("Enter the due date"));
+    }
+    return flow.refusals(
+        reasons -> reasons.stream().map(reason -> atControl(reason, data)).toList());
   }
 
-  private IntStream filledSlots() {
-    return IntStream.rangeClosed(1, ROOM).filter(this::filled);
-  }
-
-  List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
-    errors.addAll(CommandOptionFields.checkLength(RECOMMENDS, formData));
-    errors.addAll(CommandOptionFields.checkLength(HOW, formData));
-    if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) {
-      errors.add(FieldError.input(RECOMMENDS, "Enter the recommendation"));
-    }
-    if (formData.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
-      errors.add(FieldError.input(WHAT + 1, "Enter a recommendation or an action"));
-    }
-    filledSlots().forEach(number -> errors.addAll(errors(number)));
-    return errors;
-  }
-
-  private List<FieldError> errors(int number) {
-    List<FieldError> errors =
-        new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, formData));
-    errors.addAll(CommandOptionFields.checkLength(MEASURE + number, formData));
-    if (formData.text(WHAT + number).isEmpty()) {
-      errors.add(FieldError.input(WHAT + number, "Enter what needs to be done"));
-    }
-    if (formData.text(OWNER + number).isEmpty()) {
-      errors.add(FieldError.input(OWNER + number, "Select an owner"));
-    }
-    DateInput.read(BY + number, formData)
-        .errors()
-        .ifPresent(w -> errors.add(FieldError.input(BY + number, "The due date " + w)));
-    if (!hasDate(number)) {
-      errors.add(FieldError.input(BY + number, "Enter the due date"));
-    }
-    return errors;
-  }
-
-  CaseCommand command() {
-    String from = formData.text(FROM);
-    int end = from.indexOf('/');
+  static ActionCommand.AgreeActions command(FormData data) {
+    String from = FROM.find(data).orElse("");
+    int slash = from.indexOf('/');
     return new ActionCommand.AgreeActions(
-        end < 0 ? from : from.substring(0, end),
-        end < 0 ? Optional.empty() : Optional.of(from.substring(end + 1)),
-        text(RECOMMENDATION),
-        text(RECOMMENDS),
-        filledSlots().boxed().flatMap(this::agreed).toList(),
-        text(HOW));
+        slash < 0 ? from : from.substring(0, slash),
+        slash < 0 ? Optional.empty() : Optional.of(from.substring(slash + 1)),
+        RECOMMENDATION.find(data),
+        RECOMMENDS.find(data),
+        filledSlots(data).stream().map(slot -> slot.action(data)).toList(),
+        HOW.find(data));
   }
 
-  private Optional<String> text(String name) {
-    return Optional.of(formData.text(name)).filter(text -> !text.isEmpty());
+  private static FormPage page(CaseView view, List<AgencyRepresentatives> agencies, FormData data) {
+    List<AddActionsPage.Entry> entries =
+        SLOTS.stream()
+            .map(
+                slot ->
+                    new AddActionsPage.Entry(
+                        slot.number(), slot.number() == 1 || slot.hasText(data)))
+            .toList();
+    return new FormPage(
+        "actions/add.vm",
+        CaseHeader.subpage(view, "Add recommendations and actions"),
+        AddActionsPage.of(view, agencies, entries));
   }
 
-  private Stream<Agreed> agreed(int number) {
-    ActionOwner owner = ActionOwner.parse(formData.text(OWNER + number));
-    return DateInput.read(BY + number, formData).when().map(EventTime::day).stream()
-        .map(
-            day ->
-                new Agreed(
-                    formData.text(WHAT + number),
-                    owner.agency(),
-                    owner.person(),
-                    day,
-                    text(MEASURE + number),
-                    text(TYPE + number)));
-  }
-
-  /**
-   * Maps a refusal reason from the engine to a field. A reason about an action is shown on the
-   * first filled slot.
-   */
-  FieldError errors(Reason reason) {
-    String field = reason.field().orElse("");
-    int first = filledSlots().findFirst().orElse(1);
-    if (Set.of("agency", "person").contains(field)) {
-      return FieldError.of(reason, OWNER + first);
+  private static List<FieldError> missingRecommendation(FormData data) {
+    if (isEntered(RECOMMENDS, data)) {
+      return List.of();
     }
-    return FieldError.of(
-        reason,
+    List<FieldError> errors = new ArrayList<>();
+    if (isEntered(HOW, data)) {
+      errors.add(FieldError.input(RECOMMENDS.name(), "Enter the recommendation"));
+    }
+    if (filledSlots(data).isEmpty()) {
+      errors.add(
+          FieldError.input(
+              SLOTS.get(0).description().name(), "Enter a recommendation or an action"));
+    }
+    return errors;
+  }
+
+  /** A refusal does not say which action it concerns, so it is shown at the first that it could. */
+  private static FieldError atControl(Reason reason, FormData data) {
+    List<Slot> filled = filledSlots(data);
+    Slot first = filled.isEmpty() ? SLOTS.get(0) : filled.get(0);
+    Slot unmeasured =
+        filled.stream().filter(slot -> !isEntered(slot.measure(), data)).findFirst().orElse(first);
+    String field = reason.field().orElse("");
+    String control =
         switch (field) {
-          case "by" -> BY + first;
-          case ActionPlanEvent.ActionAgreed.MEASURE ->
-              MEASURE
-                  + filledSlots()
-                      .filter(number -> text(MEASURE + number).isEmpty())
-                      .findFirst()
-                      .orElse(first);
-          case ActionPlanEvent.Recommended.HOW -> HOW;
-          case ActionPlanEvent.ActionAgreed.TYPE -> TYPE + first;
-          case "review", "step" -> FROM;
-          case RECOMMENDATION -> RECOMMENDATION;
-          case "why", "happened" -> field;
-          default -> WHAT + first;
-        });
+          case "agency", "person" -> first.owner().name();
+          case "by" -> first.due().name();
+          case ActionPlanEvent.ActionAgreed.MEASURE -> unmeasured.measure().name();
+          case ActionPlanEvent.ActionAgreed.TYPE -> first.type().name();
+          case ActionPlanEvent.Recommended.HOW -> HOW.name();
+          case "review", "step" -> FROM.name();
+          case "recommendation", "why", "happened" -> field;
+          default -> first.description().name();
+        };
+    return FieldError.of(reason, control);
+  }
+
+  private static List<Slot> filledSlots(FormData data) {
+    return SLOTS.stream().filter(slot -> slot.isFilled(data)).toList();
+  }
+
+  private static boolean isEntered(Control<?> control, FormData data) {
+    return !data.text(control.name()).isEmpty();
   }
 }

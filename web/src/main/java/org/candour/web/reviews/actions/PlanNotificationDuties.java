@@ -17,10 +17,9 @@ final class PlanNotificationDuties {
   /**
    * A duty to pass the plan on.
    *
-   * @param whom the recipients
    * @param state when it was done, or that it is outstanding
    */
-  public record Duty(String name, String whom, String owner, String state, String rule) {}
+  public record Duty(String name, String recipients, String owner, String state, String rule) {}
 
   static List<Duty> of(CaseView view) {
     return view.assessment().reviews().stream()

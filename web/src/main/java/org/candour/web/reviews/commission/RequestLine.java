@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.commission.CommissionView;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.commission.Commission;
 
@@ -43,26 +44,25 @@ public record RequestLine(
                 .by()
                 .filter(LondonTime.dayOf(view.assessment().about())::isAfter)
                 .isPresent();
+    String duePrefix = late ? "Overdue: was due " : "Due ";
+    String dueStatus =
+        request.by().map(day -> duePrefix + LondonTime.format(day)).orElse("Awaiting a reply");
+    String dueColour = late ? "red" : "blue";
     return new RequestLine(
         request.asked().text(),
         byline(view, request.asked()),
-        open
-            ? request
-                .by()
-                .map(day -> (late ? "Overdue: was due " : "Due ") + LondonTime.format(day))
-                .orElse("Awaiting a reply")
-            : "Answered",
-        late ? "red" : open ? "blue" : "green",
+        open ? dueStatus : "Answered",
+        open ? dueColour : "green",
         request.reply().map(Commission.Message::text).orElse(""),
         request.reply().map(reply -> byline(view, reply)).orElse(""),
-        open && review.ownReview() && !view.caller().closed()
-            ? CommissionForm.Kind.REPLY.url(
-                view, review.id(), Long.toString(request.asked().place()))
+        open && review.canReply(view)
+            ? ReviewerAction.REPLY.url(view, review.id(), Long.toString(request.asked().place()))
             : "");
   }
 
   private static String byline(CaseView view, Commission.Message message) {
-    String author = message.author().value();
-    return view.names().getOrDefault(author, author) + ", " + LondonTime.format(message.day());
+    return PersonNames.nameOf(view.names(), message.author())
+        + ", "
+        + LondonTime.format(message.day());
   }
 }

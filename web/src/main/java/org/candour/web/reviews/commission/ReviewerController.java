@@ -12,7 +12,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
@@ -25,10 +27,8 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
@@ -69,49 +69,74 @@ public class ReviewerController extends AbstractController {
     if (view.reviews().isEmpty()) {
       return PageResponses.redirectTo(CaseHeader.url(caseView.caller(), caseView.reference()));
     }
-    return CommissionForm.of(view, form, review, entry, FormData.empty())
-        .map(shown -> showForm(200, shown, List.of()))
+    return selection(view)
+        .map(selection -> flow(selection, FormData.empty()).show())
         .orElseGet(() -> tab(view, List.of(), FlashMessage.textFor(done)));
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData fields) {
+  public Response send(FormData data) {
     CommissionView view = open();
-    return CommissionForm.of(view, form, review, entry, fields)
-        .map(this::submit)
-        .orElseGet(
-            () ->
-                PageResponses.redirectTo(
-                    ReviewerPage.url(view.caseView()), FlashMessage.FORM_UNAVAILABLE));
+    Optional<ReviewerSelection> found = selection(view);
+    if (found.isEmpty()) {
+      return PageResponses.redirectTo(
+          ReviewerPage.url(view.caseView()), FlashMessage.FORM_UNAVAILABLE);
+    }
+    ReviewerSelection selection = found.get();
+    return flow(selection, data)
+        .submit(
+            data,
+            options ->
+                commissionService.execute(user(), reference, command(selection, data), options),
+            after -> confirm(selection.action(), after));
   }
 
-  private Response submit(CommissionForm sent) {
-    List<FieldError> errors = sent.validate();
-    if (!errors.isEmpty()) {
-      return showForm(422, sent, errors);
+  /** Empty if the query names no form that is for this user. */
+  private Optional<ReviewerSelection> selection(CommissionView view) {
+    Optional<ReviewerAction> action = ReviewerAction.find(form);
+    if (action.isEmpty()) {
+      return Optional.empty();
     }
-    Caller caller = sent.view().caller();
-    return OutcomePage.of(
-        commissionService.execute(
-            caller.user(),
-            reference,
-            sent.command(!email.isEnabled(caller)),
-            CommandOptionFields.options(sent.data())),
-        after ->
-            after
-                .link()
-                .map(
-                    link ->
-                        tab(
-                            after,
-                            List.of(InvitationLinkPage.of(link, request)),
-                            "The reviewer has been appointed."))
-                .orElseGet(
-                    () ->
-                        PageResponses.redirectTo(
-                            ReviewerPage.url(sent.view()), sent.kind().done())),
-        (status, reasons) -> showForm(status, sent, reasons.stream().map(sent::errorFor).toList()));
+    return view.review(review)
+        .map(found -> new ReviewerSelection(action.get(), view, found, entry))
+        .filter(ReviewerSelection::isAvailable);
+  }
+
+  private static FormFlow flow(ReviewerSelection selection, FormData data) {
+    return switch (selection.action()) {
+      case CANDIDATE -> new CandidateForm(selection).flow();
+      case APPOINT -> new AppointReviewerForm(selection).flow();
+      case END -> new RemoveReviewerForm(selection).flow();
+      case BUDGET -> new CostForms(selection).budgetFlow();
+      case COST -> new CostForms(selection).costFlow(data);
+      case REQUEST -> new WrittenRequestForms(selection).requestFlow();
+      case REPLY -> new WrittenRequestForms(selection).replyFlow();
+    };
+  }
+
+  private CommissionCommand command(ReviewerSelection selection, FormData data) {
+    Caller caller = selection.view().caseView().caller();
+    return switch (selection.action()) {
+      case CANDIDATE -> new CandidateForm(selection).command(data);
+      case APPOINT -> new AppointReviewerForm(selection).command(data, !email.isEnabled(caller));
+      case END -> new RemoveReviewerForm(selection).command(data);
+      case BUDGET -> new CostForms(selection).budgetCommand(data);
+      case COST -> new CostForms(selection).costCommand(data);
+      case REQUEST -> new WrittenRequestForms(selection).requestCommand(data);
+      case REPLY -> new WrittenRequestForms(selection).replyCommand(data);
+    };
+  }
+
+  /** An invitation link is available only now, so its page cannot follow a redirect. */
+  private Response confirm(ReviewerAction action, CommissionView after) {
+    if (after.link().isPresent()) {
+      return tab(
+          after,
+          List.of(InvitationLinkPage.of(after.link().get(), request)),
+          "The reviewer has been appointed.");
+    }
+    return PageResponses.redirectTo(ReviewerPage.url(after.caseView()), action.confirmation());
   }
 
   private CommissionView open() {
@@ -132,13 +157,5 @@ public class ReviewerController extends AbstractController {
         "commission/reviewer.vm",
         CaseHeader.subpage(view.caseView(), page.heading()).withBanner(banner),
         page);
-  }
-
-  private Response showForm(int status, CommissionForm shown, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "commission/form.vm",
-        CaseHeader.subpage(shown.view(), shown.kind().heading()).failing(!errors.isEmpty()),
-        CommissionFormPage.of(shown, errors));
   }
 }

@@ -70,6 +70,8 @@ public record ReviewerPage(
   /** A candidate's answer to one criterion. */
   public record CriterionLine(String question, String answer, boolean met) {}
 
+  private record Tag(String text, String colour) {}
+
   static ReviewerPage of(
       CommissionView view, List<DocumentView> documents, List<InvitationLinkPage> links) {
     CaseView caseView = view.caseView();
@@ -95,7 +97,7 @@ public record ReviewerPage(
   }
 
   static String withdrawUrl(CaseView view, long sequence) {
-    return view.caller().inBusinessUnit() && isWritable(view)
+    return CommissionView.canChange(view)
         ? CaseHeader.url(view.caller(), view.reference())
             + Urls.of("history", Long.toString(sequence), "correct")
             + "?field="
@@ -103,19 +105,9 @@ public record ReviewerPage(
         : "";
   }
 
-  private static boolean isWritable(CaseView view) {
-    return !view.caller().closed()
-        && view.erased().isEmpty()
-        && view.assessment().mistake().isEmpty();
-  }
-
   private static Section section(CaseView view, CommissionView.OfReview review) {
-    boolean unit = view.caller().inBusinessUnit() && isWritable(view);
-    boolean live = review.review().ended().isEmpty();
-    boolean commissions = review.commissions() && isWritable(view) && live;
-    boolean vacant =
-        review.reviewers().stream()
-            .allMatch(reviewer -> reviewer.standing() == CommissionView.Standing.ENDED);
+    boolean canChange = CommissionView.canChange(view);
+    boolean canAppoint = review.canAppoint(view);
     String id = review.id();
     String base = CaseHeader.url(view.caller(), view.reference());
     return new Section(
@@ -123,26 +115,26 @@ public record ReviewerPage(
         review.review().type().name(),
         review.role(),
         review.isUnnamed(),
-        vacant && live,
+        review.isVacant() && review.isLive(),
         review.stepsOpenedByFigures().stream()
             .map(step -> Link.to(step.taskName(), base + Urls.of("task", id, step.id())))
             .toList(),
-        review.reviewers().stream().map(reviewer -> reviewer(view, id, reviewer, unit)).toList(),
+        review.reviewers().stream()
+            .map(reviewer -> reviewer(view, id, reviewer, canChange))
+            .toList(),
         review.commission().candidates().stream()
-            .map(candidate -> candidate(view, review, candidate, commissions))
+            .map(candidate -> candidate(view, review, candidate, canAppoint))
             .toList(),
         CostsPanel.of(view, review.commission().costs()),
         RequestLine.all(view, review),
-        commissions ? CommissionForm.Kind.CANDIDATE.url(view, id, "") : "",
-        unit ? CommissionForm.Kind.BUDGET.url(view, id, "") : "",
-        unit ? CommissionForm.Kind.COST.url(view, id, "") : "",
-        commissions && view.reads(id) && (!vacant || review.isUnnamed())
-            ? CommissionForm.Kind.REQUEST.url(view, id, "")
-            : "");
+        canAppoint ? ReviewerAction.CANDIDATE.url(view, id, "") : "",
+        canChange ? ReviewerAction.BUDGET.url(view, id, "") : "",
+        canChange ? ReviewerAction.COST.url(view, id, "") : "",
+        review.canSendRequest(view) ? ReviewerAction.REQUEST.url(view, id, "") : "");
   }
 
   private static ReviewerLine reviewer(
-      CaseView view, String review, CommissionView.Reviewer reviewer, boolean unit) {
+      CaseView view, String review, CommissionView.Reviewer reviewer, boolean canChange) {
     Commission.Engagement engagement = reviewer.engagement();
     List<String> details = new ArrayList<>();
     details.add(
@@ -158,20 +150,27 @@ public record ReviewerPage(
                         + ". "
                         + engagement.whyEnded()));
     boolean invited = reviewer.standing() == CommissionView.Standing.INVITED;
-    boolean ended = reviewer.standing() == CommissionView.Standing.ENDED;
+    Tag tag =
+        switch (reviewer.standing()) {
+          case INVITED -> new Tag("Invited, not yet accepted", "yellow");
+          case ACTIVE -> new Tag("Has access", "green");
+          case ENDED -> new Tag("Ended", "grey");
+        };
     return new ReviewerLine(
         reviewer.name(),
-        ended ? "Ended" : invited ? "Invited, not yet accepted" : "Has access",
-        ended ? "grey" : invited ? "yellow" : "green",
+        tag.text(),
+        tag.colour(),
         details,
-        unit && invited ? Urls.of("p", view.caller().user().partnership().value(), "people") : "",
-        unit && engagement.isCurrent()
-            ? CommissionForm.Kind.END.url(view, review, engagement.appointed().appointment())
+        canChange && invited
+            ? Urls.of("p", view.caller().user().partnership().value(), "people")
+            : "",
+        canChange && engagement.isCurrent()
+            ? ReviewerAction.END.url(view, review, engagement.appointed().appointment())
             : "");
   }
 
   private static CandidateCard candidate(
-      CaseView view, CommissionView.OfReview review, Candidate candidate, boolean commissions) {
+      CaseView view, CommissionView.OfReview review, Candidate candidate, boolean canAppoint) {
     List<CriterionLine> criteria =
         Candidate.criteria(review.step(), view.assessment().facts()).stream()
             .map(
@@ -181,8 +180,9 @@ public record ReviewerPage(
                         candidate.answer(criterion).map(Value::displayText).orElse("Not answered"),
                         !candidate.fails(criterion)))
             .toList();
-    long met = criteria.stream().filter(CriterionLine::met).count();
+
     boolean appointed = review.commission().isAppointed(candidate);
+    Tag tag = appointed ? new Tag("Appointed", "green") : criteriaMet(criteria);
     return new CandidateCard(
         candidate.name(),
         candidate.address().orElse(""),
@@ -193,15 +193,19 @@ public record ReviewerPage(
             .answer()
             .map(id -> view.formatter().choice(review.id(), review.step().id(), id))
             .orElse(""),
-        appointed
-            ? "Appointed"
-            : criteria.isEmpty() ? "" : "Meets " + met + " of " + criteria.size(),
-        appointed ? "green" : met < criteria.size() ? "yellow" : "blue",
+        tag.text(),
+        tag.colour(),
         criteria,
-        commissions && !appointed && !candidate.isErased()
-            ? CommissionForm.Kind.APPOINT.url(
-                view, review.id(), Long.toString(candidate.sequence()))
+        canAppoint && !appointed && !candidate.isErased()
+            ? ReviewerAction.APPOINT.url(view, review.id(), Long.toString(candidate.sequence()))
             : "",
         appointed ? "" : withdrawUrl(view, candidate.sequence()));
+  }
+
+  private static Tag criteriaMet(List<CriterionLine> criteria) {
+    long met = criteria.stream().filter(CriterionLine::met).count();
+    return new Tag(
+        criteria.isEmpty() ? "" : "Meets " + met + " of " + criteria.size(),
+        met < criteria.size() ? "yellow" : "blue");
   }
 }

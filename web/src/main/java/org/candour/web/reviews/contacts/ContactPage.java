@@ -86,14 +86,16 @@ public record ContactPage(
         view.log(person).stream().map(known -> line(view, known)).toList());
   }
 
+  private static Badge outstanding(Contact person, ContactsView.StepProgress step) {
+    if (!step.progress().isOwed(person)) {
+      return new Badge(Badge.Look.REST, "Not needed");
+    }
+    return step.status().state() == StepStatus.State.WAITS
+        ? new Badge(Badge.Look.REST, "Cannot start yet")
+        : new Badge(Badge.Look.TRACK, "Owed");
+  }
+
   private static StepLine line(ContactsView view, Contact person, ContactsView.StepProgress step) {
-    boolean waits = step.status().state() == StepStatus.State.WAITS;
-    Badge outstanding =
-        !step.progress().isOwed(person)
-            ? new Badge(Badge.Look.REST, "Not needed")
-            : waits
-                ? new Badge(Badge.Look.REST, "Cannot start yet")
-                : new Badge(Badge.Look.TRACK, "Owed");
     return new StepLine(
         ContactsPage.stepName(view, step),
         step.progress()
@@ -103,7 +105,7 @@ public record ContactPage(
                     new Badge(
                         Badge.Look.DONE,
                         outcome(known) + ", " + LondonTime.format(known.happened().day())))
-            .orElse(outstanding),
+            .orElseGet(() -> outstanding(person, step)),
         view.isEditable() && !person.isLeftOut() ? ContactUrls.step(view, person, step) : "");
   }
 

@@ -13,8 +13,10 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import java.util.function.Supplier;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.reviews.contacts.ContactService;
 import org.candour.application.reviews.contacts.ContactsView;
@@ -25,13 +27,11 @@ import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyMember;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.CommandForm;
-import org.candour.web.cases.CommandFormHandler;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public class ContactsController extends AbstractController {
   @Inject ListService listService;
   @Inject ContactService contactService;
-  @Inject Casework casework;
+  @Inject CaseService caseService;
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
@@ -55,7 +55,7 @@ public class ContactsController extends AbstractController {
   }
 
   private List<String> otherCases(CaseView view) {
-    if (!view.caller().inBusinessUnit()) {
+    if (!view.caller().canManageCases()) {
       return List.of();
     }
     return listService
@@ -78,33 +78,36 @@ public class ContactsController extends AbstractController {
         "contacts/contact.vm",
         CaseHeader.subpage(view.caseView(), "Contact with one person")
             .withBanner(FlashMessage.textFor(done)),
-        ContactPage.of(view, view.contacts().person(member).orElseThrow(NotFoundException::new)));
+        ContactPage.of(view, listedPerson(view, member)));
   }
 
   @GET
   @Path("lead")
   public Response nameLeadForm() {
-    return lead().show();
+    return new ContactListForms(openToManage()).leadFlow().show();
   }
 
   @POST
   @Path("lead")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response nameLead(FormData sent) {
-    return lead().submit(sent);
+  public Response nameLead(FormData data) {
+    ContactListForms forms = new ContactListForms(openToManage());
+    return submit(forms.leadFlow(), data, () -> forms.leadCommand(data), forms.back());
   }
 
   @GET
   @Path("practitioner")
   public Response addPractitionerForm() {
-    return practitioner().show();
+    return new ContactListForms(openToChange()).practitionerFlow().show();
   }
 
   @POST
   @Path("practitioner")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response addPractitioner(FormData sent) {
-    return practitioner().submit(sent);
+  public Response addPractitioner(FormData data) {
+    ContactListForms forms = new ContactListForms(openToChange());
+    return submit(
+        forms.practitionerFlow(), data, () -> forms.practitionerCommand(data), forms.back());
   }
 
   @GET
@@ -114,7 +117,18 @@ public class ContactsController extends AbstractController {
       @PathParam("form") String form,
       @QueryParam("review") @DefaultValue("") String review,
       @QueryParam("step") @DefaultValue("") String step) {
-    return ofPerson(openToChange(), member, form, new ReviewStepKey(review, step)).show();
+    ContactsView view = openToChange();
+    if (form.equals("details")) {
+      return detailsForm(view, member).flow().show();
+    }
+    ContactLogForms forms = new ContactLogForms(view, listedPerson(view, member));
+    if (form.equals("promise")) {
+      return forms.promiseFlow().show();
+    }
+    if (step.isEmpty()) {
+      return forms.noteFlow().show();
+    }
+    return stepFlow(forms, new ReviewStepKey(review, step)).show();
   }
 
   @POST
@@ -125,89 +139,73 @@ public class ContactsController extends AbstractController {
       @PathParam("form") String form,
       @QueryParam("review") @DefaultValue("") String review,
       @QueryParam("step") @DefaultValue("") String step,
-      FormData sent) {
-    return ofPerson(openToChange(), member, form, new ReviewStepKey(review, step)).submit(sent);
+      FormData data) {
+    ContactsView view = openToChange();
+    if (form.equals("details")) {
+      return changeDetails(detailsForm(view, member), data);
+    }
+    ContactLogForms forms = new ContactLogForms(view, listedPerson(view, member));
+    if (form.equals("promise")) {
+      return submit(forms.promiseFlow(), data, () -> forms.promiseCommand(data), forms.back());
+    }
+    if (step.isEmpty()) {
+      return submit(forms.noteFlow(), data, () -> forms.noteCommand(data), forms.back());
+    }
+    ReviewStepKey key = new ReviewStepKey(review, step);
+    return submit(stepFlow(forms, key), data, () -> forms.stepCommand(key, data), forms.back());
   }
 
   @GET
   @Path("promises/{promise}")
-  public Response closePromiseForm(@PathParam("promise") String promise) {
-    return closing(promise).show();
+  public Response closePromiseForm(@PathParam("promise") String id) {
+    ContactsView view = openToChange();
+    return new ContactListForms(view).closingFlow(promise(view, id)).show();
   }
 
   @POST
   @Path("promises/{promise}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response closePromise(@PathParam("promise") String promise, FormData sent) {
-    return closing(promise).submit(sent);
+  public Response closePromise(@PathParam("promise") String id, FormData data) {
+    ContactListForms forms = new ContactListForms(openToChange());
+    Promise promise = promise(forms.view(), id);
+    return submit(
+        forms.closingFlow(promise), data, () -> forms.closingCommand(promise, data), forms.back());
   }
 
-  private CommandFormHandler lead() {
-    ContactsView view = openToChange();
-    if (!view.caseView().caller().inBusinessUnit()) {
-      throw new NotFoundException();
+  private Response changeDetails(ContactDetailsForm form, FormData data) {
+    Optional<CaseCommand> command = form.command(data);
+    if (command.isEmpty()) {
+      return form.flow().ifValid(data, () -> PageResponses.redirectTo(form.back()));
     }
-    return handler(
-        view,
-        new ContactForms(view).lead(),
-        ContactUrls.list(view) + "/lead",
-        ContactUrls.list(view));
+    return submit(form.flow(), data, command::get, form.back());
   }
 
-  private CommandFormHandler practitioner() {
-    ContactsView view = openToChange();
-    return handler(
-        view,
-        new ContactForms(view).practitioner(),
-        ContactUrls.list(view) + "/practitioner",
-        ContactUrls.list(view));
+  private Response submit(
+      FormFlow flow, FormData data, Supplier<CaseCommand> command, String nextUrl) {
+    return flow.submit(
+        data,
+        options -> caseService.execute(user(), reference, command.get(), options),
+        nextUrl,
+        FlashMessage.RECORDED);
   }
 
-  private CommandFormHandler closing(String id) {
-    ContactsView view = openToChange();
-    Promise promise = view.contacts().promise(id).orElseThrow(NotFoundException::new);
-    return handler(
-        view,
-        new ContactForms(view).closing(promise),
-        ContactUrls.promise(view, promise),
-        ContactUrls.list(view));
+  private static ContactDetailsForm detailsForm(ContactsView view, String member) {
+    Optional<Contact> unlisted =
+        ContactsPage.unlistedSubject(view).filter(subject -> subject.id().equals(member));
+    return new ContactDetailsForm(view, unlisted.orElseGet(() -> listedPerson(view, member)));
   }
 
-  private CommandFormHandler ofPerson(
-      ContactsView view, String member, String form, ReviewStepKey key) {
-    ContactForms forms = new ContactForms(view);
-    String url = ContactUrls.person(view, member);
-    if (form.equals("details") && view.contacts().person(member).isEmpty()) {
-      Contact subject =
-          ContactsPage.unlistedSubject(view)
-              .filter(found -> found.id().equals(member))
-              .orElseThrow(NotFoundException::new);
-      return handler(view, forms.details(subject), url + "/details", ContactUrls.list(view));
-    }
-    Contact person = view.contacts().person(member).orElseThrow(NotFoundException::new);
-    if (form.equals("record") && !key.step().isEmpty()) {
-      ContactsView.StepProgress step =
-          view.stepsFor(person).stream()
-              .filter(
-                  each ->
-                      key.equals(
-                          new ReviewStepKey(each.review().review(), each.status().step().id())))
-              .findFirst()
-              .orElseThrow(NotFoundException::new);
-      return handler(view, forms.step(person, step), ContactUrls.step(view, person, step), url);
-    }
-    CommandForm chosen =
-        switch (form) {
-          case "details" -> forms.details(person);
-          case "record" -> forms.note(person);
-          default -> forms.promise(person);
-        };
-    return handler(view, chosen, url + Urls.of(form), url);
+  private static FormFlow stepFlow(ContactLogForms forms, ReviewStepKey key) {
+    return forms.stepFlow(
+        forms.view().stepFor(forms.person(), key).orElseThrow(NotFoundException::new));
   }
 
-  private CommandFormHandler handler(
-      ContactsView view, CommandForm form, String action, String back) {
-    return new CommandFormHandler(casework, view.caseView(), form, action, back);
+  private static Contact listedPerson(ContactsView view, String member) {
+    return view.contacts().person(member).orElseThrow(NotFoundException::new);
+  }
+
+  private static Promise promise(ContactsView view, String id) {
+    return view.contacts().promise(id).orElseThrow(NotFoundException::new);
   }
 
   private ContactsView open() {
@@ -215,6 +213,14 @@ public class ContactsController extends AbstractController {
   }
 
   private ContactsView openToChange() {
-    return Optional.of(open()).filter(ContactsView::isEditable).orElseThrow(NotFoundException::new);
+    ContactsView view = open();
+    require(view.isEditable());
+    return view;
+  }
+
+  private ContactsView openToManage() {
+    ContactsView view = open();
+    require(view.canManage());
+    return view;
   }
 }

@@ -54,9 +54,9 @@ public record ContactsPage(
 
   static ContactsPage of(ContactsView view, List<String> otherCases) {
     CaseView caseView = view.caseView();
-    boolean manages = view.isEditable() && caseView.caller().inBusinessUnit();
+
     List<Link> additions = new ArrayList<>();
-    if (manages) {
+    if (view.canManage()) {
       additions.add(Link.to("Add a family member", ContactUrls.ofCase(view) + "/family/add"));
     }
     if (view.isEditable() && unlistedSubject(view).isPresent()) {
@@ -69,7 +69,7 @@ public record ContactsPage(
         CaseHeader.of(caseView, "/contacts"),
         summary(view),
         view.lead().map(view::name).orElse(""),
-        manages ? ContactUrls.list(view) + "/lead" : "",
+        view.canManage() ? ContactUrls.list(view) + "/lead" : "",
         lines(view, StepItems.ForEach.FAMILY_MEMBER),
         lines(view, StepItems.ForEach.PRACTITIONER),
         additions,

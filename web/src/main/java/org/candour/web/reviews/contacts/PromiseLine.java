@@ -24,25 +24,25 @@ public record PromiseLine(String text, String to, String outcome, Badge badge, S
         .filter(wanted)
         .sorted(
             Comparator.comparing((Promise promise) -> !promise.isOpen()).thenComparing(Promise::by))
-        .map(
-            promise ->
-                new PromiseLine(
-                    promise.text().displayText(),
-                    "To "
-                        + view.contacts()
-                            .person(promise.member())
-                            .map(Contact::name)
-                            .orElse("a person no longer listed")
-                        + ", by "
-                        + LondonTime.format(promise.by()),
-                    promise.outcome().map(Value::displayText).orElse(""),
-                    promise.isOpen()
-                        ? Badge.due(
-                            LondonTime.endOf(promise.by()), view.caseView().assessment().about())
-                        : new Badge(Badge.Look.DONE, "Closed"),
-                    promise.isOpen() && view.isEditable()
-                        ? ContactUrls.promise(view, promise)
-                        : ""))
+        .map(promise -> line(view, promise))
         .toList();
+  }
+
+  private static PromiseLine line(ContactsView view, Promise promise) {
+    String name =
+        view.contacts()
+            .person(promise.member())
+            .map(Contact::name)
+            .orElse("a person no longer listed");
+    Badge badge =
+        promise.isOpen()
+            ? Badge.due(LondonTime.endOf(promise.by()), view.caseView().assessment().about())
+            : new Badge(Badge.Look.DONE, "Closed");
+    return new PromiseLine(
+        promise.text().displayText(),
+        "To " + name + ", by " + LondonTime.format(promise.by()),
+        promise.outcome().map(Value::displayText).orElse(""),
+        badge,
+        promise.isOpen() && view.isEditable() ? ContactUrls.promise(view, promise) : "");
   }
 }

@@ -1,5 +1,7 @@
 package org.candour.web.reviews.documents;
 
+import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -9,25 +11,31 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
-import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +44,17 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class DocumentController extends AbstractController {
+  private static final Control<List<String>> BODIES =
+      Control.checkboxes("bodies").required("Select who should comment");
+  private static final Control<LocalDate> CLOSES =
+      Control.date("closes", "The last day for comments")
+          .required("Enter the last day for comments");
+  private static final Control<String> MESSAGE = Control.text("message");
+
+  private static final Control<String> AGENCY = Control.text("agency");
+  private static final Control<String> WHERE = Control.text("where");
+  private static final Control<String> TEXT = Control.text("text");
+
   @Inject DocumentService documentService;
 
   @PathParam("review")
@@ -46,58 +65,109 @@ public class DocumentController extends AbstractController {
 
   @GET
   public Response page(@QueryParam("done") @Nullable String done) {
-    return show(200, open(), FormData.empty(), List.of(), done);
+    return flow(open(), done).show();
   }
 
+  /** Circulates, answers or comments, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    DocumentsView all = open();
-    CommentForm form = new CommentForm(review, document, data);
-    if (!form.errors().isEmpty()) {
-      return show(422, all, data, form.errors(), null);
+    FormFlow flow = flow(open(), null).reloading(() -> flow(open(), null));
+    return switch (data.text("do")) {
+      case "circulate" -> circulate(flow, data);
+      case "answer" -> answer(flow, data);
+      default -> comment(flow, data);
+    };
+  }
+
+  private Response circulate(FormFlow flow, FormData data) {
+    Supplier<CommentCommand> command =
+        () ->
+            new CommentCommand.CirculateDraft(
+                review,
+                document,
+                numberOrZero(data.text("version")),
+                BODIES.get(data),
+                CLOSES.get(data),
+                MESSAGE.find(data).orElse(""));
+    return flow.controls(BODIES, CLOSES)
+        .refusalAt(CommentEvent.DraftCirculated.MESSAGE, MESSAGE.name())
+        .submit(
+            data,
+            options -> execute(command.get(), options),
+            after -> redirect(after, FlashMessage.DRAFT_CIRCULATED));
+  }
+
+  private Response answer(FormFlow flow, FormData data) {
+    int comment = numberOrZero(data.text("comment"));
+    Control<Boolean> accepted =
+        Control.text("accepted-" + comment)
+            .required("Select whether you accept the comment")
+            .map("yes"::equals);
+    Control<String> reply = Control.text("reply-" + comment);
+    Supplier<CommentCommand> command =
+        () ->
+            new CommentCommand.AnswerComment(
+                review, document, comment, accepted.get(data), reply.find(data).orElse(""));
+    return flow.controls(accepted)
+        .refusalAt(CommentEvent.CommentAnswered.REPLY, reply.name())
+        .submit(
+            data,
+            options -> execute(command.get(), options),
+            after -> redirect(after, FlashMessage.COMMENT_ANSWERED));
+  }
+
+  private Response comment(FormFlow flow, FormData data) {
+    boolean noComments = data.is("do", "nothing");
+    CommentCommand command =
+        new CommentCommand.CommentOnDraft(
+            review,
+            document,
+            numberOrZero(data.text("version")),
+            AGENCY.find(data),
+            noComments,
+            WHERE.find(data).orElse(""),
+            TEXT.find(data).orElse(""));
+    FlashMessage message = noComments ? FlashMessage.NO_COMMENTS : FlashMessage.COMMENT_SENT;
+    return flow.controls(AGENCY)
+        .refusalAt(CommentEvent.DraftCommented.WHERE, WHERE.name())
+        .refusalAt(CommentEvent.DraftCommented.TEXT, TEXT.name())
+        .submit(data, options -> execute(command, options), after -> redirect(after, message));
+  }
+
+  private Outcome<DocumentsView> execute(CommentCommand command, CommandOptions options) {
+    return documentService.execute(user(), reference, command, options);
+  }
+
+  private Response redirect(DocumentsView documents, FlashMessage message) {
+    return PageResponses.redirectTo(url(documents.caseView().caller()), message);
+  }
+
+  private FormFlow flow(DocumentsView documents, @Nullable String done) {
+    return FormFlow.of(form -> documentPage(documents, form, done));
+  }
+
+  private FormPage documentPage(DocumentsView documents, FormView form, @Nullable String done) {
+    CaseView view = documents.caseView();
+    if (!view.toDeclare().isEmpty()) {
+      throw new RedirectionException(
+          PageResponses.redirectTo(
+              DeclarationLinks.url(view.caller(), reference, url(view.caller()))));
     }
-    Caller caller = all.caseView().caller();
-    CommandOptions options =
-        new CommandOptions(
-                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), data.key())
-            .confirmingMatches(data.matchReason());
-    return OutcomePage.of(
-        documentService.execute(caller.user(), reference, form.command(), options),
-        done ->
-            PageResponses.redirectTo(
-                DocumentUrls.page(caller, reference, review, document), form.confirmation()),
-        (status, reasons) ->
-            show(status, open(), data, reasons.stream().map(form::error).toList(), null));
+    DocumentView shown = documents.find(review, document).orElseThrow(NotFoundException::new);
+    List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());
+    DocumentPage page = DocumentPage.of(documents, shown, missing, form.value("version"));
+    return new FormPage(
+        "documents/document.vm",
+        CaseHeader.subpage(view, page.name()).withBanner(FlashMessage.textFor(done)),
+        page);
+  }
+
+  private String url(Caller caller) {
+    return DocumentUrls.page(caller, reference, review, document);
   }
 
   private DocumentsView open() {
     return documentService.view(user(), reference).orElseThrow(NotFoundException::new);
-  }
-
-  private Response show(
-      int status,
-      DocumentsView all,
-      FormData data,
-      List<FieldError> errors,
-      @Nullable String done) {
-    CaseView view = all.caseView();
-    if (!view.toDeclare().isEmpty()) {
-      return PageResponses.redirectTo(
-          DeclarationLinks.url(
-              view.caller(),
-              reference,
-              DocumentUrls.page(view.caller(), reference, review, document)));
-    }
-    DocumentView shown = all.find(review, document).orElseThrow(NotFoundException::new);
-    List<String> missing = documentService.missingSections(all, shown).orElse(List.of());
-    DocumentPage page = DocumentPage.of(all, shown, missing, data, errors);
-    return PageResponses.show(
-        status,
-        "documents/document.vm",
-        CaseHeader.subpage(view, page.name())
-            .failing(!errors.isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        page);
   }
 }

@@ -3,11 +3,11 @@ package org.candour.web.reviews.documents;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.domain.body.Body;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
@@ -22,9 +22,6 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
 
 /**
@@ -39,7 +36,6 @@ public record DocumentPage(
     CaseHeader head,
     String name,
     String action,
-    String key,
     boolean draft,
     List<VersionLine> versions,
     List<String> missingSections,
@@ -49,15 +45,13 @@ public record DocumentPage(
     List<CirculateForm> circulate,
     List<ReplyForm> reply,
     List<CommentLine> comments,
-    List<String> noComments,
-    ErrorSummary errors) {
+    List<String> noComments) {
 
   /** A circulation for comment. */
   public record Circulation(String summary, String message, String awaited) {}
 
   /** The form that sends the latest version for comment. */
-  public record CirculateForm(
-      int version, List<Question.Pick> bodies, Question.Parts closes, String message) {}
+  public record CirculateForm(int version, List<Option> bodies) {}
 
   /**
    * The form for a comment.
@@ -66,17 +60,12 @@ public record DocumentPage(
    * @param mayDecline whether “no comments” is offered
    */
   public record ReplyForm(
-      List<Question.Pick> versions,
-      List<Question.Pick> agencies,
-      String where,
-      String text,
-      boolean mayDecline) {}
+      List<Question.Pick> versions, List<Option> agencies, boolean mayDecline) {}
 
   /**
    * A comment.
    *
-   * @param choices the ways to answer it; empty if the user may not
-   * @param answer the author's reply, or what the user has typed
+   * @param answer the author's reply; empty until there is one
    */
   public record CommentLine(
       long sequence,
@@ -88,14 +77,13 @@ public record DocumentPage(
       String colour,
       String answer,
       String answeredBy,
-      List<Question.Pick> choices) {}
+      boolean canAnswer) {}
 
   static DocumentPage of(
       DocumentsView all,
       DocumentView document,
       List<String> missingSections,
-      FormData form,
-      List<FieldError> errors) {
+      String chosenVersion) {
     CaseView view = all.caseView();
     ReviewStatus review = view.assessment().review(document.review()).orElseThrow();
     String url =
@@ -105,43 +93,40 @@ public record DocumentPage(
         CaseHeader.of(view, "/report"),
         document.document().name(),
         url,
-        UUID.randomUUID().toString(),
-        document
-            .latest()
-            .filter(
-                latest ->
-                    latest.status() != DocumentView.Status.SIGNED_OFF
-                        && latest.status() != DocumentView.Status.CURRENT)
-            .isPresent(),
+        document.latest().filter(DocumentPage::isDraft).isPresent(),
         document.versions().stream()
             .sorted(Comparator.comparingLong(version -> -version.version().sequence()))
             .map(version -> VersionLine.of(view, version))
             .toList(),
         missingSections,
         document.mayManage()
-            ? List.of(UploadForm.of(view, review, document.document(), List.of(), url, errors))
+            ? List.of(UploadForm.of(view, review, document.document(), List.of(), url, List.of()))
             : List.of(),
         task(view, review, document.document().step()),
         document.rounds().stream().map(DocumentPage::circulation).toList(),
         document
             .latest()
-            .filter(
-                latest ->
-                    document.mayManage() && !document.document().rules().commentsFrom().isEmpty())
-            .map(latest -> circulateForm(view, document, latest, form))
+            .filter(latest -> document.canCirculate())
+            .map(latest -> circulateForm(view, document, latest))
             .stream()
             .toList(),
-        document.toCommentOn().isEmpty() ? List.of() : List.of(replyForm(view, document, form)),
+        document.toCommentOn().isEmpty()
+            ? List.of()
+            : List.of(replyForm(all, document, chosenVersion)),
         document.comments().stream()
             .filter(comment -> !comment.event().nothing())
             .sorted(Comparator.comparing(comment -> !comment.awaitsAnswer()))
-            .map(comment -> commentLine(all, document, comment, form))
+            .map(comment -> commentLine(all, document, comment))
             .toList(),
         document.comments().stream()
             .filter(comment -> comment.event().nothing())
             .map(comment -> by(all, comment))
-            .toList(),
-        ErrorSummary.of(errors));
+            .toList());
+  }
+
+  private static boolean isDraft(DocumentView.Version version) {
+    return version.status() != DocumentView.Status.SIGNED_OFF
+        && version.status() != DocumentView.Status.CURRENT;
   }
 
   private static List<Link> task(CaseView view, ReviewStatus review, Step step) {
@@ -175,63 +160,36 @@ public record DocumentPage(
   }
 
   private static CirculateForm circulateForm(
-      CaseView view, DocumentView document, DocumentView.Version latest, FormData form) {
+      CaseView view, DocumentView document, DocumentView.Version latest) {
     return new CirculateForm(
         latest.version().number(),
         document.document().rules().commentsFrom().stream()
-            .map(
-                id ->
-                    new Question.Pick(
-                        id,
-                        view.framework().body(id).map(Body::name).orElse(id),
-                        form.all("bodies").contains(id)))
-            .toList(),
-        Question.Parts.of(CommentForm.CLOSES, form),
-        form.text("message"));
+            .map(id -> new Option(id, view.framework().body(id).map(Body::name).orElse(id)))
+            .toList());
   }
 
-  private static ReplyForm replyForm(CaseView view, DocumentView document, FormData form) {
-    int newest = document.toCommentOn().get(document.toCommentOn().size() - 1);
-    String chosen =
-        document.toCommentOn().stream()
-            .map(Object::toString)
-            .filter(form.text("version")::equals)
-            .findFirst()
-            .orElse(Integer.toString(newest));
-    boolean forOthers = view.caller().inBusinessUnit();
+  private static ReplyForm replyForm(
+      DocumentsView all, DocumentView document, String chosenVersion) {
+    List<String> versions = document.toCommentOn().stream().map(Object::toString).toList();
+    String selected =
+        versions.contains(chosenVersion) ? chosenVersion : versions.get(versions.size() - 1);
+    List<Option> agencies =
+        all.caseView().framework().agencies().values().stream()
+            .map(agency -> new Option(agency.id(), agency.name()))
+            .toList();
     return new ReplyForm(
-        document.toCommentOn().stream()
-            .map(Object::toString)
-            .map(number -> new Question.Pick(number, "Version " + number, number.equals(chosen)))
+        versions.stream()
+            .map(number -> new Question.Pick(number, "Version " + number, number.equals(selected)))
             .toList(),
-        forOthers
-            ? view.framework().agencies().values().stream()
-                .map(
-                    agency ->
-                        new Question.Pick(
-                            agency.id(), agency.name(), form.is("agency", agency.id())))
-                .toList()
-            : List.of(),
-        form.text("where"),
-        form.text("text"),
-        forOthers
-            || document.comments().stream()
-                .noneMatch(
-                    comment ->
-                        comment.event().version() == newest
-                            && comment
-                                .entry()
-                                .metadata()
-                                .by()
-                                .person()
-                                .equals(view.caller().user().person())));
+        all.canCommentForAgencies() ? agencies : List.of(),
+        all.canDecline(document));
   }
 
   private static CommentLine commentLine(
-      DocumentsView all, DocumentView document, Comments.Comment comment, FormData form) {
+      DocumentsView all, DocumentView document, Comments.Comment comment) {
     long sequence = comment.entry().sequence();
     Optional<Comments.Reply> reply = comment.reply();
-    String chosen = form.text(CommentForm.accepted(sequence));
+
     return new CommentLine(
         sequence,
         comment.where().isEmpty() ? "The whole draft" : comment.where(),
@@ -240,15 +198,11 @@ public record DocumentPage(
         document.isOnReplacedVersion(comment),
         reply.map(found -> found.accepted() ? "Accepted" : "Not accepted").orElse("Not answered"),
         reply.map(found -> found.accepted() ? "green" : "grey").orElse("yellow"),
-        reply.map(Comments.Reply::text).orElseGet(() -> form.text(CommentForm.reply(sequence))),
+        reply.map(Comments.Reply::text).orElse(""),
         reply
             .map(found -> "Answered by " + all.author(found.entry()) + " on " + day(found.entry()))
             .orElse(""),
-        reply.isEmpty() && document.mayManage()
-            ? List.of(
-                new Question.Pick("yes", "Accepted", chosen.equals("yes")),
-                new Question.Pick("no", "Not accepted", chosen.equals("no")))
-            : List.of());
+        reply.isEmpty() && document.mayManage());
   }
 
   private static String by(DocumentsView all, Comments.Comment comment) {

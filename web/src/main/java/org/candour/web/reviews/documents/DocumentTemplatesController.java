@@ -1,14 +1,11 @@
 package org.candour.web.reviews.documents;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
@@ -18,11 +15,10 @@ import org.candour.web.common.PageResponses;
 @Controller
 @RequestScoped
 public class DocumentTemplatesController extends AbstractController {
-  @Inject PartnershipService partnershipService;
 
   @GET
   public Response list() {
-    Caller caller = partnershipService.caller(user()).orElseThrow(NotFoundException::new);
+    Caller caller = caller();
     return PageResponses.show(
         "documents/templates.vm",
         CaseHeader.page(caller, "Templates"),

@@ -52,7 +52,7 @@ public record DocumentsPage(
             .toList(),
         LettersPage.of(new LettersView(view, Addressee.all(view))),
         FilesPage.of(files),
-        view.caller().inBusinessUnit() ? LetterheadPage.url(view.caller()) : "");
+        view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");
   }
 
   private static List<Item> packs(CaseView view, String base) {

@@ -58,21 +58,18 @@ public record ReportTabPage(CaseHeader head, List<Review> reviews, String templa
   }
 
   private static String comments(DocumentView document) {
+    if (document.rounds().isEmpty()) {
+      return "";
+    }
+    DocumentView.Round latest = document.rounds().get(document.rounds().size() - 1);
+    String deadline =
+        "Last day for comments: " + LondonTime.format(latest.round().event().closes()) + ".";
     long count = document.comments().stream().filter(comment -> !comment.event().nothing()).count();
-    return document.rounds().stream()
-        .reduce((earlier, later) -> later)
-        .map(
-            round ->
-                "Last day for comments: "
-                    + LondonTime.format(round.round().event().closes())
-                    + "."
-                    + (count == 0
-                        ? ""
-                        : " "
-                            + Plural.count(count, "comment, ", "comments, ")
-                            + (document.unanswered() == 0
-                                ? "all answered."
-                                : document.unanswered() + " not answered.")))
-        .orElse("");
+    if (count == 0) {
+      return deadline;
+    }
+    String answers =
+        document.unanswered() == 0 ? "all answered." : document.unanswered() + " not answered.";
+    return deadline + " " + Plural.count(count, "comment") + ", " + answers;
   }
 }

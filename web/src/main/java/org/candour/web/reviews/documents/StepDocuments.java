@@ -1,7 +1,5 @@
 package org.candour.web.reviews.documents;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -150,8 +148,7 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
       return Question.of(question, form, errors);
     }
     String name = FormAnswers.ANSWER + field.id();
-    MultivaluedMap<String, String> chosen = new MultivaluedHashMap<>();
-    chosen.putSingle(name, form.text(name).isEmpty() ? versions.get(0).id() : form.text(name));
+    FormData chosen = form.text(name).isEmpty() ? form.with(name, versions.get(0).id()) : form;
     Field choice =
         new Field(
             field.id(),
@@ -160,7 +157,7 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
             FieldKind.CHOICE,
             versions,
             true);
-    return Question.of(name, choice, question.rule(), false, new FormData(chosen), errors);
+    return Question.of(name, choice, question.rule(), false, chosen, errors);
   }
 
   private static List<Option> versions(CaseView view, String review, String document) {
@@ -172,16 +169,14 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
                     .stream())
         .filter(version -> !version.isErased())
         .sorted(Comparator.comparingInt(DocumentVersion::number).reversed())
-        .map(
-            version ->
-                new Option(
-                    Integer.toString(version.number()),
-                    "Version "
-                        + version.number()
-                        + ": "
-                        + version.fileName()
-                        + ", attached "
-                        + LondonTime.format(version.attached().recorded())))
+        .map(StepDocuments::option)
         .toList();
+  }
+
+  private static Option option(DocumentVersion version) {
+    String number = Integer.toString(version.number());
+    String attached = LondonTime.format(version.attached().recorded());
+    return new Option(
+        number, "Version " + number + ": " + version.fileName() + ", attached " + attached);
   }
 }

@@ -3,7 +3,6 @@ package org.candour.web.reviews.documents;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReviewDocument;
@@ -37,7 +36,6 @@ public record UploadForm(
     String action,
     List<Question.Pick> targets,
     String then,
-    String key,
     String error) {
 
   /**
@@ -97,7 +95,6 @@ public record UploadForm(
                         false))
             .toList(),
         page.substring(base.length()),
-        UUID.randomUUID().toString(),
         FieldError.messageFor(id, errors));
   }
 

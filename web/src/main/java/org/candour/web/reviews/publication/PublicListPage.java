@@ -40,12 +40,12 @@ public record PublicListPage(
     Map<String, String> kinds = new TreeMap<>();
     Map<String, String> years = new TreeMap<>(Comparator.reverseOrder());
     for (ReleaseRow release : site.releases()) {
-      String itsKind = release.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-      String itsYear = Integer.toString(release.date().getYear());
-      kinds.put(itsKind, release.kind().label());
-      years.put(itsYear, itsYear);
-      if ((kind.isEmpty() || kind.equals(itsKind))
-          && (year.isEmpty() || year.equals(itsYear))
+      String releaseKind = release.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String releaseYear = Integer.toString(release.date().getYear());
+      kinds.put(releaseKind, release.kind().label());
+      years.put(releaseYear, releaseYear);
+      if ((kind.isEmpty() || kind.equals(releaseKind))
+          && (year.isEmpty() || year.equals(releaseYear))
           && (theme.isEmpty() || site.themes().includes(release.themes(), theme))) {
         byYear
             .computeIfAbsent(release.date().getYear(), key -> new ArrayList<>())

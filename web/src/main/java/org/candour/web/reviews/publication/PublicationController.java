@@ -9,7 +9,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.publication.PublicationService;
@@ -21,7 +20,9 @@ import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a case's Publication tab. */
@@ -47,14 +48,24 @@ public class PublicationController extends AbstractController {
           DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.tab(view)));
     }
     String[] key = open.split("/", 2);
-    return PageResponses.show(
+    Optional<ReviewStepKey> selected =
+        key.length == 2 ? Optional.of(new ReviewStepKey(key[0], key[1])) : Optional.empty();
+    return flow(found.get(), selected, done).show();
+  }
+
+  static FormFlow flow(
+      PublicationView view, Optional<ReviewStepKey> selected, @Nullable String done) {
+    return FormFlow.of(form -> page(view, selected, form, done)).version(view.caseView().tag());
+  }
+
+  static FormPage page(
+      PublicationView view,
+      Optional<ReviewStepKey> selected,
+      FormView form,
+      @Nullable String done) {
+    return new FormPage(
         "publication/publication.vm",
-        CaseHeader.subpage(found.get().caseView(), "Publication")
-            .withBanner(FlashMessage.textFor(done)),
-        PublicationPage.of(
-            found.get(),
-            key.length == 2 ? Optional.of(new ReviewStepKey(key[0], key[1])) : Optional.empty(),
-            FormData.empty(),
-            List.of()));
+        CaseHeader.subpage(view.caseView(), "Publication").withBanner(FlashMessage.textFor(done)),
+        PublicationPage.of(view, selected, form));
   }
 }

@@ -1,17 +1,17 @@
 package org.candour.web.reviews.publication;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.publication.PublicationView;
+import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.SignificantDate;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 
 /**
  * View model of a case's Publication tab.
@@ -26,38 +26,25 @@ public record PublicationPage(
     String settingsHref,
     List<String> datesNow,
     List<String> datesAhead,
-    List<ReleasePanel> releases,
-    ErrorSummary errors) {
+    List<ReleasePanel> releases) {
 
   /**
    * Builds the page.
    *
-   * @param sent the release whose form was submitted with these errors, if any
+   * @param selected the release whose form was asked for or submitted, if any
    */
-  static PublicationPage of(
-      PublicationView view, Optional<ReviewStepKey> sent, FormData form, List<FieldError> errors) {
+  static PublicationPage of(PublicationView view, Optional<ReviewStepKey> selected, FormView form) {
     Caller caller = view.caseView().caller();
     List<SignificantDate> near = view.datesNear(view.today());
     // One release shows its forms at a time, so that their controls have distinct ids.
     Optional<ReviewStepKey> active =
-        sent.filter(key -> view.release(key.review(), key.step()).isPresent())
-            .or(
-                () ->
-                    view.releases().stream()
-                        .sorted(
-                            Comparator.comparing(
-                                release ->
-                                    !release
-                                        .status()
-                                        .assignee()
-                                        .equals(Optional.of(caller.user().person()))))
-                        .filter(release -> release.status().draft().isPresent())
-                        .map(release -> release.status().key())
-                        .findFirst());
+        selected
+            .filter(key -> view.release(key.review(), key.step()).isPresent())
+            .or(() -> firstDraft(view));
     return new PublicationPage(
         CaseHeader.of(view.caseView(), "/publication"),
         view.publicPage(),
-        caller.inBusinessUnit() ? PublicationUrls.settings(caller) : "",
+        caller.canManageSettings() ? PublicationUrls.settings(caller) : "",
         near.stream().map(PublicationPage::describe).toList(),
         view.familyDates().stream()
             .filter(date -> !near.contains(date))
@@ -67,13 +54,23 @@ public record PublicationPage(
             .map(
                 release ->
                     ReleasePanel.of(
-                        view,
-                        release,
-                        active.equals(Optional.of(release.status().key())),
-                        form,
-                        errors))
-            .toList(),
-        ErrorSummary.of(errors));
+                        view, release, active.equals(Optional.of(release.status().key())), form))
+            .toList());
+  }
+
+  /** Finds a release with a draft, preferring one that waits for the reader. */
+  private static Optional<ReviewStepKey> firstDraft(PublicationView view) {
+    Optional<PersonId> reader = Optional.of(view.caseView().caller().user().person());
+    List<ReleaseStatus> drafts =
+        view.releases().stream()
+            .map(ReleaseView::status)
+            .filter(status -> status.draft().isPresent())
+            .toList();
+    return drafts.stream()
+        .filter(status -> status.assignee().equals(reader))
+        .findFirst()
+        .or(() -> drafts.stream().findFirst())
+        .map(ReleaseStatus::key);
   }
 
   private static String describe(SignificantDate date) {

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Set;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.web.common.AbstractController;
@@ -18,9 +17,9 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the business unit see what is published, and turn the public page on or off. */
@@ -32,35 +31,33 @@ public class PublicationsController extends AbstractController {
 
   @GET
   public Response list(@QueryParam("done") @Nullable String done) {
-    return show(200, List.of(), FlashMessage.textFor(done));
+    return FormFlow.of(form -> page(done)).show();
   }
 
   @POST
-  public Response turn(FormData fields) {
-    String state = fields.text("page");
+  public Response turn(FormData data) {
+    String state = data.text("page");
     if (!Set.of("on", "off").contains(state)) {
       throw new BadRequestException();
     }
     boolean on = state.equals("on");
-    return OutcomePage.of(
-        publicPage.turn(user(), on),
-        settings ->
-            PageResponses.redirectTo(
-                PublicationUrls.settings(settings.caller()),
-                on ? FlashMessage.PUBLIC_PAGE_ON : FlashMessage.PUBLIC_PAGE_OFF),
-        (status, reasons) ->
-            show(status, reasons.stream().map(reason -> FieldError.of(reason, "")).toList(), ""));
+    return FormFlow.of(form -> page(null))
+        .submit(
+            data,
+            options -> publicPage.turn(user(), on),
+            settings ->
+                PageResponses.redirectTo(
+                    PublicationUrls.settings(settings.caller()),
+                    on ? FlashMessage.PUBLIC_PAGE_ON : FlashMessage.PUBLIC_PAGE_OFF));
   }
 
-  private Response show(int status, List<FieldError> errors, String banner) {
+  private FormPage page(@Nullable String done) {
     PublicPageService.Settings settings =
         publicPage.settings(user()).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "publication/publications.vm",
         Page.of(settings.caller(), MenuSection.WORK, "Publications")
-            .failing(!errors.isEmpty())
-            .withBanner(banner),
-        PublicationsPage.of(settings, errors));
+            .withBanner(FlashMessage.textFor(done)),
+        PublicationsPage.of(settings));
   }
 }

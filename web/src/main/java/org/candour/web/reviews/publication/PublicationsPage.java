@@ -5,8 +5,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the business unit's list of releases, with the switch for the public page.
@@ -14,18 +12,13 @@ import org.candour.web.common.form.FieldError;
  * @param turnedOn who turned it on and when; empty while it is off
  */
 public record PublicationsPage(
-    String action,
-    String siteHref,
-    String turnedOn,
-    boolean available,
-    List<Row> rows,
-    ErrorSummary errors) {
+    String action, String siteHref, String turnedOn, boolean available, List<Row> rows) {
 
   /** One release. Its case is named only to those who can open it. */
   public record Row(
       String title, String kind, String date, boolean withdrawn, String reference, String href) {}
 
-  static PublicationsPage of(PublicPageService.Settings settings, List<FieldError> errors) {
+  static PublicationsPage of(PublicPageService.Settings settings) {
     Caller caller = settings.caller();
     return new PublicationsPage(
         PublicationUrls.settings(caller),
@@ -45,7 +38,6 @@ public record PublicationsPage(
                             .reference()
                             .map(reference -> CaseHeader.url(caller, reference) + "/publication")
                             .orElse("")))
-            .toList(),
-        ErrorSummary.of(errors));
+            .toList());
   }
 }

@@ -1,5 +1,7 @@
 package org.candour.web.reviews.publication;
 
+import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -10,10 +12,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiFunction;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.publication.PublicationService;
@@ -21,7 +20,6 @@ import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -29,10 +27,11 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Handles preparing, confirming, publishing and withdrawing what one step publishes. */
@@ -40,24 +39,13 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Controller
 @RequestScoped
 public class ReleaseController extends AbstractController {
-  private static final String REASON = "reason";
-
-  /** The engine's fields that have a control of the same name. */
-  private static final Set<String> CONTROLS =
-      Set.of(
-          "answer",
-          "checker",
-          "looked",
-          "hosted",
-          "urgent",
-          "themes",
-          "why",
-          REASON,
-          PublicationEvent.TITLE,
-          PublicationEvent.SUMMARY,
-          PublicationEvent.REVIEWER,
-          PublicationEvent.OTHER_NAMES,
-          PublicationEvent.EDITION_NOTE);
+  private static final Control<String> REASON = Control.text("reason");
+  private static final Control<String> CHECKER = Control.text("checker");
+  private static final Control<Boolean> LOOKED = Control.checkbox("looked");
+  private static final Control<Boolean> HOSTED = Control.text("hosted").map("yes"::equals);
+  private static final Control<String> ADDRESS = Control.text("address");
+  private static final Control<Boolean> URGENT =
+      Control.text("urgent").required("Select whether it is urgent").map("yes"::equals);
 
   @Inject PublicationService publications;
   @Inject EmailAvailability email;
@@ -72,79 +60,108 @@ public class ReleaseController extends AbstractController {
   public Response form() {
     PublicationView view = view();
     ReleaseView release = release(view);
-    return release.canManage() && !release.isRuledOut()
-        ? prepareForm(200, view, PrepareReleasePage.initial(view.caseView(), release), List.of())
-        : PageResponses.redirectTo(PublicationUrls.tab(view.caseView()));
+    if (!release.canPrepare()) {
+      return PageResponses.redirectTo(PublicationUrls.tab(view.caseView()));
+    }
+    return PrepareReleaseForm.flow(() -> preparePage(view, release))
+        .show(PrepareReleaseForm.initial(view.caseView(), release));
   }
 
   /** Runs the command that the {@code do} field names. */
   @POST
   @Heavy
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData form) {
-    long draft = form.text("draft").matches("[0-9]{1,9}") ? Long.parseLong(form.text("draft")) : 0;
-    return switch (form.text("do")) {
-      case "prepare" ->
-          execute(
-              PrepareReleasePage.command(review, step, form),
-              form,
-              FlashMessage.RELEASE_PREPARED,
-              (status, errors) -> prepareForm(status, view(), form, errors));
+  public Response send(FormData data) {
+    long draft = numberOrZero(data.text("draft"));
+    String reason = REASON.find(data).orElse("");
+    return switch (data.text("do")) {
+      case "prepare" -> prepare(data);
       case "submit" ->
-          onTab(
+          submit(
+              tabFlow(),
+              data,
               new PublicationCommand.SubmitRelease(
                   review,
                   step,
                   draft,
-                  form.person("checker"),
-                  form.text(REASON),
-                  form.is("looked", "yes")),
-              form,
+                  data.person(CHECKER.name()),
+                  reason,
+                  LOOKED.find(data).isPresent()),
               FlashMessage.RELEASE_SUBMITTED);
       case "confirm" ->
-          onTab(
+          submit(
+              tabFlow(),
+              data,
               new PublicationCommand.ConfirmRelease(review, step, draft),
-              form,
               FlashMessage.RELEASE_CONFIRMED);
       case "return" ->
-          onTab(
-              new PublicationCommand.ReturnRelease(review, step, draft, form.text(REASON)),
-              form,
+          submit(
+              tabFlow(),
+              data,
+              new PublicationCommand.ReturnRelease(review, step, draft, reason),
               FlashMessage.RELEASE_RETURNED);
-      case "publish" -> publish(draft, form);
+      case "publish" -> publish(draft, data);
       case "keep" ->
-          onTab(new PublicationCommand.KeepRelease(review, step), form, FlashMessage.RELEASE_KEPT);
+          submit(
+              tabFlow(),
+              data,
+              new PublicationCommand.KeepRelease(review, step),
+              FlashMessage.RELEASE_KEPT);
       default -> throw new BadRequestException();
     };
   }
 
-  private Response publish(long draft, FormData form) {
+  private Response prepare(FormData data) {
+    return submit(
+        PrepareReleaseForm.flow(this::currentPreparePage),
+        data,
+        PrepareReleaseForm.command(review, step, data),
+        FlashMessage.RELEASE_PREPARED);
+  }
+
+  private FormPage currentPreparePage() {
     PublicationView view = view();
+    return preparePage(view, release(view));
+  }
+
+  private static FormPage preparePage(PublicationView view, ReleaseView release) {
+    PrepareReleasePage page = PrepareReleasePage.of(view, release);
+    return new FormPage(
+        "publication/prepare.vm", CaseHeader.subpage(view.caseView(), page.heading()), page);
+  }
+
+  private Response publish(long draft, FormData data) {
+    PublicationView view = view();
+    FormFlow flow =
+        tabFlow().version(view.caseView().tag()).acceptingPastEvent().refusalAt("why", "why");
     FormAnswers answers =
         FormAnswers.allowingDepartures(
-            release(view).questions(view.caseView().assessment().facts()), form);
+            release(view).questions(view.caseView().assessment().facts()), data);
     if (!answers.errors().isEmpty()) {
-      return tab(422, form, answers.errors());
+      return flow.reject(data, answers.errors());
     }
-    boolean hosted = form.is("hosted", "yes");
-    return onTab(
+    boolean hosted = HOSTED.find(data).orElse(false);
+    PublicationCommand command =
         new PublicationCommand.PublishRelease(
-            review, step, draft, hosted, form.text("address"), answers.values()),
-        form,
-        release(view).rules().toEveryAgency()
-            ? email.isEnabled(view.caseView().caller())
-                ? FlashMessage.AGENCIES_NOTIFIED
-                : FlashMessage.AGENCIES_NOT_EMAILED
-            : hosted ? FlashMessage.RELEASE_PUBLISHED : FlashMessage.RELEASE_RECORDED);
+            review, step, draft, hosted, ADDRESS.find(data).orElse(""), answers.values());
+    return submit(flow, data, command, publishedMessage(view, hosted));
+  }
+
+  private FlashMessage publishedMessage(PublicationView view, boolean hosted) {
+    if (release(view).rules().toEveryAgency()) {
+      return email.isEnabled(view.caseView().caller())
+          ? FlashMessage.AGENCIES_NOTIFIED
+          : FlashMessage.AGENCIES_NOT_EMAILED;
+    }
+    return hosted ? FlashMessage.RELEASE_PUBLISHED : FlashMessage.RELEASE_RECORDED;
   }
 
   @GET
   @Path("withdraw")
   public Response withdrawal() {
     PublicationView view = view();
-    ReleaseView release = release(view);
-    return release.canManage() && release.status().live().isPresent()
-        ? withdrawForm(200, view, FormData.empty(), List.of())
+    return release(view).canWithdraw()
+        ? withdrawalFlow(view).show()
         : PageResponses.redirectTo(PublicationUrls.tab(view.caseView()));
   }
 
@@ -152,82 +169,52 @@ public class ReleaseController extends AbstractController {
   @POST
   @Path("withdraw")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response withdraw(FormData form) {
+  public Response withdraw(FormData data) {
     PublicationView view = view();
-    if (form.text("urgent").isEmpty()) {
-      return withdrawForm(
-          422, view, form, List.of(FieldError.input("urgent", "Select whether it is urgent")));
-    }
-    boolean elsewhere =
-        release(view).published().filter(row -> !row.address().isEmpty()).isPresent();
-    return execute(
+    PublicationCommand command =
         new PublicationCommand.WithdrawRelease(
-            review, step, form.is("urgent", "yes"), form.text(REASON)),
-        form,
-        release(view).rules().toEveryAgency()
-            ? FlashMessage.RECORDED
-            : elsewhere ? FlashMessage.RELEASE_WITHDRAWN_HERE : FlashMessage.RELEASE_WITHDRAWN,
-        (status, errors) -> withdrawForm(status, view, form, errors));
+            review, step, URGENT.find(data).orElse(false), REASON.find(data).orElse(""));
+    return submit(withdrawalFlow(view), data, command, withdrawnMessage(release(view)));
   }
 
-  private Response onTab(PublicationCommand command, FormData form, FlashMessage done) {
-    return execute(command, form, done, (status, errors) -> tab(status, form, errors));
-  }
-
-  private Response execute(
-      PublicationCommand command,
-      FormData form,
-      FlashMessage done,
-      BiFunction<Integer, List<FieldError>, Response> again) {
-    List<FieldError> invalid = CommandOptionFields.validate(form);
-    if (!invalid.isEmpty()) {
-      return again.apply(422, invalid);
+  private static FlashMessage withdrawnMessage(ReleaseView release) {
+    if (release.rules().toEveryAgency()) {
+      return FlashMessage.RECORDED;
     }
-    return OutcomePage.of(
-        publications.execute(user(), reference, command, CommandOptionFields.options(form)),
-        view -> PageResponses.redirectTo(PublicationUrls.tab(view.caseView()), done),
-        (status, reasons) ->
-            again.apply(status, reasons.stream().map(reason -> error(reason, form)).toList()));
+    boolean elsewhere = release.published().filter(row -> !row.address().isEmpty()).isPresent();
+    return elsewhere ? FlashMessage.RELEASE_WITHDRAWN_HERE : FlashMessage.RELEASE_WITHDRAWN;
   }
 
-  private static FieldError error(Reason reason, FormData form) {
-    String field = reason.field().orElse("");
-    return FieldError.of(
-        reason,
-        switch (field) {
-          case PublicationEvent.MATCH_REASON -> REASON;
-          case PublicationEvent.ADDRESS -> "address";
-          case "files" -> form.is("do", "prepare") ? field : "";
-          default -> CONTROLS.contains(field) ? field : "";
-        });
+  private FormFlow withdrawalFlow(PublicationView view) {
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "publication/withdraw.vm",
+                    CaseHeader.subpage(view.caseView(), "Withdraw the publication"),
+                    WithdrawReleasePage.of(view, release(view))))
+        .controls(URGENT, REASON, CommandOptionFields.OVERRIDE_REASON);
   }
 
-  private Response tab(int status, FormData form, List<FieldError> errors) {
-    PublicationView view = publications.view(user(), reference).orElseThrow(NotFoundException::new);
-    return PageResponses.show(
-        status,
-        "publication/publication.vm",
-        CaseHeader.subpage(view.caseView(), "Publication").failing(true),
-        PublicationPage.of(view, Optional.of(new ReviewStepKey(review, step)), form, errors));
+  /** Showing the tab searches every file, so it is loaded only if the form fails. */
+  private FormFlow tabFlow() {
+    Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review, step));
+    return FormFlow.of(form -> PublicationController.page(searchedView(), key, form, null))
+        .reloading(() -> PublicationController.flow(searchedView(), key, null))
+        .controls(CHECKER, REASON, LOOKED, HOSTED)
+        .refusalAt(PublicationEvent.MATCH_REASON, REASON.name())
+        .refusalAt(PublicationEvent.ADDRESS, ADDRESS.name());
   }
 
-  private Response prepareForm(
-      int status, PublicationView view, FormData form, List<FieldError> errors) {
-    PrepareReleasePage page = PrepareReleasePage.of(view, release(view), form, errors);
-    return PageResponses.show(
-        status,
-        "publication/prepare.vm",
-        CaseHeader.subpage(view.caseView(), page.heading()).failing(!errors.isEmpty()),
-        page);
+  private Response submit(
+      FormFlow flow, FormData data, PublicationCommand command, FlashMessage message) {
+    return flow.submit(
+        data,
+        options -> publications.execute(user(), reference, command, options),
+        view -> PageResponses.redirectTo(PublicationUrls.tab(view.caseView()), message));
   }
 
-  private Response withdrawForm(
-      int status, PublicationView view, FormData form, List<FieldError> errors) {
-    return PageResponses.show(
-        status,
-        "publication/withdraw.vm",
-        CaseHeader.subpage(view.caseView(), "Withdraw the publication").failing(!errors.isEmpty()),
-        WithdrawReleasePage.of(view, release(view), form, errors));
+  private PublicationView searchedView() {
+    return publications.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private PublicationView view() {

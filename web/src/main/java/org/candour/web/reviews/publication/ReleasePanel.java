@@ -10,6 +10,7 @@ import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseSearch;
 import org.candour.application.reviews.publication.ReleaseView;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.rule.Reason;
@@ -24,9 +25,7 @@ import org.candour.engine.publication.ReleaseStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.meetings.MeetingTaskLinks;
 
@@ -40,24 +39,33 @@ import org.candour.web.meetings.MeetingTaskLinks;
  */
 public record ReleasePanel(
     String heading,
-    String status,
-    String colour,
+    Tag tag,
     String next,
     String action,
     String openHref,
     String pastHref,
     List<String> progress,
     List<ReasonView> ruledOut,
-    List<ReasonView> problems,
     List<ChecklistLine> checklist,
-    List<ReleaseArticle> preview,
-    List<ReleaseSearch> search,
+    Draft draft,
     List<CorrectionGuide> guide,
-    String matchReason,
     List<Published> published,
     List<String> editions,
     Form form,
     boolean forAgencies) {
+
+  public record Tag(String text, String colour) {}
+
+  /**
+   * The next edition, and what checking it found.
+   *
+   * @param matchReason why the details that the search found can be published
+   */
+  public record Draft(
+      List<ReleaseArticle> preview,
+      List<ReasonView> problems,
+      List<ReleaseSearch> search,
+      String matchReason) {}
 
   /** One line of the checklist. */
   public record ChecklistLine(
@@ -77,42 +85,32 @@ public record ReleasePanel(
       boolean canKeep,
       boolean kept) {}
 
-  /** The inputs of the panel's form. */
+  /** What the panel's form offers. */
   public record Form(
       long draft,
-      List<Question.Pick> checkers,
-      String reason,
-      boolean looked,
-      boolean hosted,
+      List<Option> checkers,
       boolean reportsOnly,
       String owner,
-      String address,
-      List<Question> questions,
-      CommandOptionFields options) {}
+      String lastAddress,
+      List<Question> questions) {}
 
-  static ReleasePanel of(
-      PublicationView view,
-      ReleaseView release,
-      boolean active,
-      FormData form,
-      List<FieldError> errors) {
+  static ReleasePanel of(PublicationView view, ReleaseView release, boolean active, FormView form) {
     CaseView caseView = view.caseView();
     ReleaseStatus status = release.status();
-    Tag tag = tag(release);
+
     String next = next(view, release);
     boolean unpublished = status.editions().isEmpty() && !release.isRuledOut();
     return new ReleasePanel(
         view.releases().stream().anyMatch(other -> !other.review().equals(release.review()))
             ? release.step().step().taskName() + ": " + release.review().type().name()
             : release.step().step().taskName(),
-        tag.text(),
-        tag.colour(),
+        tag(release),
         active || next.equals("PREPARE") || next.equals("NONE") ? next : "OPEN",
         PublicationUrls.release(caseView, release),
         PublicationUrls.tab(caseView)
             + "?open="
             + Urls.encode(status.key().review() + "/" + status.key().step()),
-        unpublished && release.canManage() && release.step().state() == StepStatus.State.OPEN
+        release.canReportAsPast()
             ? MeetingTaskLinks.manualUrl(
                 CaseHeader.url(caseView.caller(), caseView.reference()),
                 status.key().review(),
@@ -120,22 +118,11 @@ public record ReleasePanel(
             : "",
         progress(caseView, release),
         release.isRuledOut() && status.editions().isEmpty() ? ruledOut(release) : List.of(),
-        ReasonView.of(release.problems()),
         unpublished && release.step().state() != StepStatus.State.MET
             ? release.checklist().stream().map(item -> line(caseView, item)).toList()
             : List.of(),
-        status
-            .draft()
-            .filter(draft -> !release.isRuledOut())
-            .map(draft -> ReleaseArticle.preview(view, release, draft))
-            .stream()
-            .toList(),
-        release.search().stream().toList(),
+        draft(view, release),
         release.canManage() ? CorrectionGuide.of(caseView, release) : List.of(),
-        status
-            .submitted()
-            .map(sent -> ReleaseDraft.text(sent, PublicationEvent.MATCH_REASON))
-            .orElse(""),
         release
             .published()
             .filter(row -> !row.withdrawn())
@@ -143,19 +130,37 @@ public record ReleasePanel(
             .stream()
             .toList(),
         editions(caseView, status),
-        form(view, release, form, errors),
+        form(caseView, release, form),
         release.rules().toEveryAgency());
   }
 
-  private record Tag(String text, String colour) {}
+  private static Draft draft(PublicationView view, ReleaseView release) {
+    ReleaseStatus status = release.status();
+    Optional<ReleaseArticle> preview =
+        status
+            .draft()
+            .filter(draft -> !release.isRuledOut())
+            .map(draft -> ReleaseArticle.preview(view, release, draft));
+    String matchReason =
+        status
+            .submitted()
+            .map(sent -> ReleaseDraft.text(sent, PublicationEvent.MATCH_REASON))
+            .orElse("");
+    return new Draft(
+        preview.stream().toList(),
+        ReasonView.of(release.problems()),
+        release.search().stream().toList(),
+        matchReason);
+  }
 
   private static Tag tag(ReleaseView release) {
     ReleaseStatus status = release.status();
     if (status.draft().isEmpty() || release.isRuledOut()) {
+      if (status.live().isPresent()) {
+        return new Tag(release.rules().toEveryAgency() ? "Sent" : "Published", "green");
+      }
       if (status.latest().isPresent()) {
-        return status.live().isPresent()
-            ? new Tag(release.rules().toEveryAgency() ? "Sent" : "Published", "green")
-            : new Tag("Withdrawn", "red");
+        return new Tag("Withdrawn", "red");
       }
       if (release.step().state() == StepStatus.State.MET) {
         return release.review().withoutReport().contains(status.key().step())
@@ -173,15 +178,10 @@ public record ReleasePanel(
   }
 
   private static String next(PublicationView view, ReleaseView release) {
-    ReleaseStatus status = release.status();
-    Caller caller = view.caseView().caller();
-    if (release.isRuledOut() || caller.closed() || view.caseView().erased().isPresent()) {
+    if (!view.isOpenToChange(release)) {
       return "NONE";
     }
-    boolean ready = release.search().isPresent() && !release.hasNewMatches();
-    if (status.stage() == ReleaseStatus.Stage.AWAITING_CONFIRMATION
-        && ready
-        && status.assignee().equals(Optional.of(caller.user().person()))) {
+    if (view.canConfirm(release)) {
       return "CONFIRM";
     }
     if (!release.canManage()) {
@@ -190,7 +190,7 @@ public record ReleasePanel(
     if (release.search().isEmpty()) {
       return "PREPARE";
     }
-    return status.stage() == ReleaseStatus.Stage.CONFIRMED && ready ? "PUBLISH" : "SUBMIT";
+    return release.isReadyToPublish() ? "PUBLISH" : "SUBMIT";
   }
 
   private static List<String> progress(CaseView view, ReleaseView release) {
@@ -273,31 +273,32 @@ public record ReleasePanel(
         .prerequisites()
         .flatMap(after -> release.review().step(after.step()).stream())
         .filter(step -> step.state() == StepStatus.State.MET)
-        .map(
-            step ->
-                ReasonView.of(
-                    Reason.of(
-                        step.step().rule(),
-                        step.step().name()
-                            + step.outcomeLabel()
-                                .filter(label -> !label.isEmpty())
-                                .map(": "::concat)
-                                .orElse("")
-                            + ".")))
+        .map(ReleasePanel::decision)
         .toList();
+  }
+
+  private static ReasonView decision(StepStatus step) {
+    String outcome =
+        step.outcomeLabel().filter(label -> !label.isEmpty()).map(": "::concat).orElse("");
+    return ReasonView.of(Reason.of(step.step().rule(), step.step().name() + outcome + "."));
   }
 
   private static ChecklistLine line(CaseView view, PublicationChecklist.Item item) {
     boolean done = item.state() == PublicationChecklist.State.DONE;
-    boolean blocks = item.state() == PublicationChecklist.State.MISSING;
+    Tag tag =
+        switch (item.state()) {
+          case DONE -> new Tag("Completed", "green");
+          case MISSING -> new Tag("Needed first", "yellow");
+          default -> new Tag("Also to do", "grey");
+        };
     return new ChecklistLine(
         item.name(),
         item.detail(),
         !done && item.step().isPresent()
             ? CaseHeader.url(view.caller(), view.reference()) + "/steps"
             : "",
-        done ? "Completed" : blocks ? "Needed first" : "Also to do",
-        done ? "green" : blocks ? "yellow" : "grey",
+        tag.text(),
+        tag.colour(),
         ReasonView.of(item.rule()));
   }
 
@@ -320,35 +321,24 @@ public record ReleasePanel(
             : "",
         release.earliestRemoval().map(LondonTime::format).orElse(""),
         release.canManage(),
-        caller.inBusinessUnit() && !release.status().kept(),
+        view.canKeep(release),
         release.status().kept());
   }
 
-  private static Form form(
-      PublicationView view, ReleaseView release, FormData form, List<FieldError> errors) {
-    CaseView caseView = view.caseView();
-    boolean reportsOnly = !release.ownsStep() && release.step().state() != StepStatus.State.MET;
+  private static Form form(CaseView view, ReleaseView release, FormView form) {
+    List<Option> checkers =
+        release.checkers().stream()
+            .map(person -> new Option(person.value(), name(view, person)))
+            .sorted(Comparator.comparing(Option::label))
+            .toList();
     return new Form(
         release.status().draft().map(ReleaseDraft::number).orElse(0L),
-        release.checkers().stream()
-            .map(
-                person ->
-                    new Question.Pick(
-                        person.value(), name(caseView, person), form.is("checker", person.value())))
-            .sorted(Comparator.comparing(Question.Pick::label))
-            .toList(),
-        form.text("reason"),
-        form.is("looked", "yes"),
-        !form.is("hosted", "no"),
-        reportsOnly,
+        checkers,
+        release.canOnlyReport(),
         release.step().step().owner().displayText(),
-        form.is("do", "publish")
-            ? form.text("address")
-            : release.status().latest().map(ReleaseStatus.Edition::address).orElse(""),
-        release.questions(caseView.assessment().facts()).stream()
-            .map(question -> Question.of(question, form, errors))
-            .toList(),
-        CommandOptionFields.of(
-            form, errors.stream().anyMatch(FieldError::overridable), caseView.tag(), errors));
+        release.status().latest().map(ReleaseStatus.Edition::address).orElse(""),
+        release.questions(view.assessment().facts()).stream()
+            .map(question -> Question.of(question, form.data(), form.errors()))
+            .toList());
   }
 }

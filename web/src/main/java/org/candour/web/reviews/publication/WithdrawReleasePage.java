@@ -1,16 +1,11 @@
 package org.candour.web.reviews.publication;
 
-import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.CommandOptionFields;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 
 /**
  * View model of the form that takes a release down.
@@ -19,19 +14,9 @@ import org.candour.web.common.form.FormData;
  * @param address its address on another website, where the service cannot remove it
  */
 public record WithdrawReleasePage(
-    CaseHeader head,
-    String action,
-    String back,
-    String title,
-    String staysUntil,
-    String address,
-    String urgent,
-    String reason,
-    CommandOptionFields options,
-    ErrorSummary errors) {
+    CaseHeader head, String action, String back, String title, String staysUntil, String address) {
 
-  static WithdrawReleasePage of(
-      PublicationView view, ReleaseView release, FormData form, List<FieldError> errors) {
+  static WithdrawReleasePage of(PublicationView view, ReleaseView release) {
     CaseView caseView = view.caseView();
     return new WithdrawReleasePage(
         CaseHeader.of(caseView, "/publication"),
@@ -39,11 +24,6 @@ public record WithdrawReleasePage(
         PublicationUrls.tab(caseView),
         release.published().map(ReleaseRow::title).orElse(""),
         release.earliestRemoval().filter(view.today()::isBefore).map(LondonTime::format).orElse(""),
-        release.published().map(ReleaseRow::address).orElse(""),
-        form.text("urgent"),
-        form.text("reason"),
-        CommandOptionFields.of(
-            form, errors.stream().anyMatch(FieldError::overridable), caseView.tag(), errors),
-        ErrorSummary.of(errors));
+        release.published().map(ReleaseRow::address).orElse(""));
   }
 }

@@ -23,11 +23,11 @@ import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
-import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the business unit set the contact details and logo on letters and reports. */
@@ -36,64 +36,71 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class LetterheadController extends AbstractController {
 
+  private static final Control<String> ADDRESS = Control.text("address");
+  private static final Control<String> TELEPHONE = Control.text("telephone");
+  private static final Control<String> EMAIL = Control.text("email");
+  private static final Control<Boolean> REMOVE_LOGO = Control.checkbox("remove-logo");
+
   @Inject LetterheadService letterheadService;
   @Inject HttpServletRequest request;
 
   @GET
   public Response form(@QueryParam("done") @Nullable String done) {
-    Caller caller = businessUnit();
-    LetterheadRow saved = saved(caller);
-    return show(200, caller, LetterheadPage.of(caller, saved, saved, List.of()), done);
+    Caller caller = manager();
+    LetterheadRow saved = saved();
+    FormData initial =
+        FormData.empty()
+            .with(ADDRESS.name(), saved.address())
+            .with(TELEPHONE.name(), saved.telephone())
+            .with(EMAIL.name(), saved.email());
+    return FormFlow.of(form -> page(caller, saved, done)).show(initial);
   }
 
   @POST
   @AcceptsFileUpload
   @MaxBodySize(LetterheadService.MAX_LOGO_BYTES + 64 * 1024)
   @Heavy
-  public Response save(FormData form) {
-    Caller caller = businessUnit();
+  public Response save(FormData data) {
+    Caller caller = manager();
+    return FormFlow.of(form -> page(caller, saved(), null))
+        .controls(ADDRESS, TELEPHONE, EMAIL)
+        .refusalAt("logo", "logo")
+        .submit(
+            data,
+            options -> update(data),
+            LetterheadPage.url(caller),
+            FlashMessage.LETTERHEAD_SAVED);
+  }
+
+  private Outcome<LetterheadRow> update(FormData data) {
     Optional<UploadedFormFile> logo = UploadedFormFile.of(request);
-    LetterheadService.Update update =
+    if (logo.filter(UploadedFormFile::tooLarge).isPresent()) {
+      return new Outcome.Refused<>(List.of(LetterheadService.LOGO_TOO_LARGE));
+    }
+    return letterheadService.save(
+        user(),
         new LetterheadService.Update(
-            form.text("address"),
-            form.text("telephone"),
-            form.text("email"),
+            ADDRESS.find(data).orElse(""),
+            TELEPHONE.find(data).orElse(""),
+            EMAIL.find(data).orElse(""),
             logo.map(UploadedFormFile::content),
-            form.is("remove-logo", "yes"));
-    Outcome<LetterheadRow> outcome =
-        logo.filter(UploadedFormFile::tooLarge).isPresent()
-            ? new Outcome.Refused<>(List.of(LetterheadService.LOGO_TOO_LARGE))
-            : letterheadService.save(caller.user(), update);
-    return OutcomePage.of(
-        outcome,
-        row -> PageResponses.redirectTo(LetterheadPage.url(caller), FlashMessage.LETTERHEAD_SAVED),
-        (status, reasons) -> {
-          LetterheadRow saved = saved(caller);
-          LetterheadRow entered =
-              new LetterheadRow(update.address(), update.telephone(), update.email(), saved.logo());
-          List<FieldError> errors =
-              reasons.stream()
-                  .map(reason -> FieldError.of(reason, reason.field().orElse("")))
-                  .toList();
-          return show(status, caller, LetterheadPage.of(caller, saved, entered, errors), null);
-        });
+            REMOVE_LOGO.find(data).isPresent()));
   }
 
-  private Caller businessUnit() {
-    return Optional.of(caller()).filter(Caller::inBusinessUnit).orElseThrow(NotFoundException::new);
+  private Caller manager() {
+    Caller caller = caller();
+    require(caller.canManageSettings());
+    return caller;
   }
 
-  private LetterheadRow saved(Caller caller) {
-    return letterheadService.find(caller.user()).orElseThrow(NotFoundException::new);
+  private LetterheadRow saved() {
+    return letterheadService.find(user()).orElseThrow(NotFoundException::new);
   }
 
-  private Response show(int status, Caller caller, LetterheadPage form, @Nullable String done) {
-    return PageResponses.show(
-        status,
+  private static FormPage page(Caller caller, LetterheadRow saved, @Nullable String done) {
+    return new FormPage(
         "reports/letterhead.vm",
-        Page.of(caller, MenuSection.POLICY, "Letterhead")
-            .failing(!form.errors().isEmpty())
-            .withBanner(FlashMessage.textFor(done)),
-        form);
+        Page.of(caller, MenuSection.POLICY, "Letterhead").withBanner(FlashMessage.textFor(done)),
+        LetterheadPage.of(caller, saved));
   }
 }

@@ -1,11 +1,8 @@
 package org.candour.web.reviews.reports;
 
-import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the letterhead form.
@@ -14,30 +11,18 @@ import org.candour.web.common.form.FieldError;
  * @param logoHref the URL of the current logo; empty if there is none
  */
 public record LetterheadPage(
-    String action,
-    String partnership,
-    LetterheadRow saved,
-    String logoHref,
-    String address,
-    String telephone,
-    String email,
-    ErrorSummary errors) {
+    String action, String partnership, LetterheadRow saved, String logoHref) {
 
   /** Returns the URL of the page. */
   public static String url(Caller caller) {
     return Urls.of("p", caller.user().partnership().value(), "letterhead");
   }
 
-  static LetterheadPage of(
-      Caller caller, LetterheadRow saved, LetterheadRow entered, List<FieldError> errors) {
+  static LetterheadPage of(Caller caller, LetterheadRow saved) {
     return new LetterheadPage(
         url(caller),
         caller.framework().name(),
         saved,
-        saved.hasLogo() ? url(caller) + "/logo" : "",
-        entered.address(),
-        entered.telephone(),
-        entered.email(),
-        ErrorSummary.of(errors));
+        saved.hasLogo() ? url(caller) + "/logo" : "");
   }
 }

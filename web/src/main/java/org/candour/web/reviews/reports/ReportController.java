@@ -1,5 +1,7 @@
 package org.candour.web.reviews.reports;
 
+import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -20,7 +22,6 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
@@ -30,9 +31,11 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +45,9 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ReportController extends AbstractController {
 
-  private static final String REASON = "reason";
+  private static final Control<String> REASON = Control.text("reason");
+  private static final Control<String> TEXT = Control.text("text");
+  private static final String REVISION = "revision";
 
   @Inject ReportService reportService;
 
@@ -52,8 +57,8 @@ public class ReportController extends AbstractController {
   @GET
   public Response report(@QueryParam("done") @Nullable String done) {
     return find()
-        .map(report -> show(200, report, "", List.of(), FlashMessage.textFor(done)))
-        .orElseGet(() -> declareFirst());
+        .map(report -> FormFlow.of(form -> reportPage(report, done)).show())
+        .orElseGet(this::declareFirst);
   }
 
   private Response declareFirst() {
@@ -78,30 +83,26 @@ public class ReportController extends AbstractController {
   /** Submits, signs off or returns the report, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData form) {
-    long submission = number(form, "submission");
+  public Response send(FormData data) {
+    long submission = numberOrZero(data.text("submission"));
     ReportCommand command =
-        switch (form.text("do")) {
-          case "submit" -> new ReportCommand.SubmitReport(review, form.person("chair"));
+        switch (data.text("do")) {
+          case "submit" -> new ReportCommand.SubmitReport(review, data.person("chair"));
           case "sign-off" -> new ReportCommand.SignOffReport(review, submission);
-          case "return" -> new ReportCommand.ReturnReport(review, submission, form.text(REASON));
+          case "return" ->
+              new ReportCommand.ReturnReport(review, submission, REASON.find(data).orElse(""));
           default -> throw new BadRequestException();
         };
-    CommandOptions options =
-        new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
-    return OutcomePage.of(
-        reportService.execute(user(), reference, command, options),
-        report -> PageResponses.redirectTo(url(report), confirmation(report)),
-        (status, reasons) -> {
-          ReportView report = require();
-          return show(
-              status,
-              report,
-              form.text(REASON),
-              reasons.stream().map(reason -> error(report, reason)).toList(),
-              "");
-        });
+    FormFlow flow = FormFlow.of(form -> reportPage(open(), null)).refusals(this::errors);
+    return flow.submit(
+        data,
+        options -> reportService.execute(user(), reference, command, options),
+        report -> PageResponses.redirectTo(url(report), confirmation(report)));
+  }
+
+  private List<FieldError> errors(List<Reason> reasons) {
+    ReportView report = open();
+    return reasons.stream().map(reason -> error(report, reason)).toList();
   }
 
   private static FlashMessage confirmation(ReportView report) {
@@ -115,7 +116,7 @@ public class ReportController extends AbstractController {
 
   private static FieldError error(ReportView report, Reason reason) {
     String field = reason.field().orElse("");
-    if (field.equals(REASON) || (field.equals("chair") && report.signers().size() > 1)) {
+    if (field.equals(REASON.name()) || (field.equals("chair") && report.signers().size() > 1)) {
       return FieldError.of(reason, field);
     }
     return FieldError.of(
@@ -130,59 +131,47 @@ public class ReportController extends AbstractController {
       return declareFirst();
     }
     ReportView report = found.get();
-    ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
-    return report.canEdit()
-        ? showForm(
-            200,
-            report,
-            ReportSectionPage.of(
-                report, section, section.text(), section.revision(), false, List.of()),
-            done)
-        : PageResponses.redirectTo(url(report));
+    ReportSection section = section(report, id);
+    if (!report.canEdit()) {
+      return PageResponses.redirectTo(url(report));
+    }
+    FormData initial =
+        FormData.empty()
+            .with(TEXT.name(), section.text())
+            .with(REVISION, Long.toString(section.revision()));
+    return FormFlow.of(form -> sectionPage(report, id, false, done)).show(initial);
   }
 
   @POST
   @Path("sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(@PathParam("section") String id, FormData form) {
-    String text = form.text(ReportSectionPage.TEXT);
-    long revision = number(form, "revision");
+  public Response save(@PathParam("section") String id, FormData data) {
+    Optional<String> text =
+        data.is("do", "redraft") ? Optional.empty() : Optional.of(TEXT.find(data).orElse(""));
     ReportCommand command =
-        new ReportCommand.SaveReportSection(
-            review, id, form.is("do", "redraft") ? Optional.empty() : Optional.of(text), revision);
+        new ReportCommand.SaveReportSection(review, id, text, numberOrZero(data.text(REVISION)));
     Outcome<ReportView> outcome =
         reportService.execute(user(), reference, command, CommandOptions.now());
     if (outcome instanceof Outcome.Changed<ReportView> changed) {
-      ReportSection theirs = changed.current().section(id).orElseThrow(NotFoundException::new);
-      FieldError conflict =
-          FieldError.input(
-              ReportSectionPage.TEXT,
-              ReportSectionPage.editor(theirs)
-                  + " saved this section while you were editing it. Add anything you want"
-                  + " to keep from their version to yours, then save again.");
-      return showForm(
-          409,
-          changed.current(),
-          ReportSectionPage.of(
-              changed.current(), theirs, text, theirs.revision(), true, List.of(conflict)),
-          null);
+      return conflict(changed.current(), id, data);
     }
-    return OutcomePage.of(
-        outcome,
-        report -> afterSave(report, id, form.is("do", "next")),
-        (status, reasons) -> {
-          ReportView report = require();
-          ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
-          List<FieldError> errors =
-              reasons.stream()
-                  .map(reason -> FieldError.of(reason, ReportSectionPage.TEXT))
-                  .toList();
-          return showForm(
-              status,
-              report,
-              ReportSectionPage.of(report, section, text, revision, false, errors),
-              null);
-        });
+    return FormFlow.of(form -> sectionPage(open(), id, false, null))
+        .refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList())
+        .submit(data, options -> outcome, report -> afterSave(report, id, data.is("do", "next")));
+  }
+
+  /** Shows both versions. The form takes the latest revision, so that saving again succeeds. */
+  private static Response conflict(ReportView current, String id, FormData data) {
+    ReportSection saved = section(current, id);
+    String message =
+        ReportSectionPage.editor(saved)
+            + " saved this section while you were editing it. Add anything you want"
+            + " to keep from their version to yours, then save again.";
+    return FormFlow.of(form -> sectionPage(current, id, true, null))
+        .conflict(
+            data.with(REVISION, Long.toString(saved.revision())),
+            List.of(FieldError.input(TEXT.name(), message)));
   }
 
   private Response afterSave(ReportView report, String id, boolean toNext) {
@@ -194,10 +183,6 @@ public class ReportController extends AbstractController {
     return PageResponses.redirectTo(url(report) + next, FlashMessage.REPORT_SAVED);
   }
 
-  private static long number(FormData form, String field) {
-    return form.text(field).matches("[0-9]{1,9}") ? Long.parseLong(form.text(field)) : 0;
-  }
-
   private String url(ReportView report) {
     return ReportSummary.url(
         CaseHeader.url(report.caseView().caller(), report.caseView().reference()), review);
@@ -207,29 +192,29 @@ public class ReportController extends AbstractController {
     return reportService.view(user(), reference, review);
   }
 
-  private ReportView require() {
+  private ReportView open() {
     return find().orElseThrow(NotFoundException::new);
   }
 
-  private Response show(
-      int status, ReportView report, String reason, List<FieldError> errors, String banner) {
-    return PageResponses.show(
-        status,
-        "reports/report.vm",
-        CaseHeader.subpage(report.caseView(), report.template().name())
-            .failing(!errors.isEmpty())
-            .withBanner(banner),
-        ReportPage.of(report, reason, errors));
+  private static ReportSection section(ReportView report, String id) {
+    return report.section(id).orElseThrow(NotFoundException::new);
   }
 
-  private Response showForm(
-      int status, ReportView report, ReportSectionPage form, @Nullable String done) {
-    return PageResponses.show(
-        status,
-        "reports/section.vm",
-        CaseHeader.subpage(report.caseView(), form.heading())
-            .failing(!form.errors().isEmpty())
+  private static FormPage reportPage(ReportView report, @Nullable String done) {
+    return new FormPage(
+        "reports/report.vm",
+        CaseHeader.subpage(report.caseView(), report.template().name())
             .withBanner(FlashMessage.textFor(done)),
-        form);
+        ReportPage.of(report));
+  }
+
+  private static FormPage sectionPage(
+      ReportView report, String id, boolean conflict, @Nullable String done) {
+    ReportSection section = section(report, id);
+    return new FormPage(
+        "reports/section.vm",
+        CaseHeader.subpage(report.caseView(), section.heading())
+            .withBanner(FlashMessage.textFor(done)),
+        ReportSectionPage.of(report, section, conflict));
   }
 }

@@ -1,12 +1,12 @@
 package org.candour.web.reviews.reports;
 
 import java.util.List;
-import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportText;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
@@ -15,8 +15,6 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of a review's report, with the next thing to do about it.
@@ -24,11 +22,6 @@ import org.candour.web.common.form.FieldError;
  * @param stage selects the panel above the report: one of the {@link Stage} names
  * @param status a sentence on where the report is
  * @param missing links to the required sections that are still empty
- * @param signers the people it can be sent to; empty if the user cannot send it now
- * @param signsSelf whether the user is the only person who can sign it off
- * @param chairUnavailable whether the person it was sent to can no longer sign it off
- * @param send the step that records sending it, while that is outstanding
- * @param reason what the chair has typed when asking for changes
  * @param letterheadHref the URL for setting the letterhead; empty if the user cannot
  */
 public record ReportPage(
@@ -36,22 +29,15 @@ public record ReportPage(
     ReportSummary summary,
     String stage,
     String status,
-    String dueDate,
-    String address,
     String requestedChanges,
     boolean outdated,
     boolean signOffLapsed,
     List<Link> missing,
-    List<Signer> signers,
-    boolean signsSelf,
-    boolean chairUnavailable,
-    List<Link> send,
+    Signers signers,
+    Sending sending,
     long submission,
-    String reason,
     List<Section> sections,
-    String letterheadHref,
-    String key,
-    ErrorSummary errors) {
+    String letterheadHref) {
 
   /** What the page offers. */
   enum Stage {
@@ -66,8 +52,21 @@ public record ReportPage(
     SIGNED
   }
 
-  /** A person who can sign the report off. */
-  public record Signer(String id, String name) {}
+  /**
+   * Who can sign the report off.
+   *
+   * @param people those it can be sent to; empty if the user cannot send it now
+   * @param onlySelf whether the user is the only one
+   * @param chairUnavailable whether the person it was sent to no longer can
+   */
+  public record Signers(List<Option> people, boolean onlySelf, boolean chairUnavailable) {}
+
+  /**
+   * When and where the report is to be sent.
+   *
+   * @param steps the step that records sending it, while that is outstanding
+   */
+  public record Sending(String dueDate, String address, List<Link> steps) {}
 
   /**
    * One section.
@@ -88,45 +87,48 @@ public record ReportPage(
       List<Passage.Table> trailingTables,
       String editLabel) {}
 
-  static ReportPage of(ReportView report, String reason, List<FieldError> errors) {
+  static ReportPage of(ReportView report) {
     CaseView view = report.caseView();
     ReportSummary summary = ReportSummary.of(view, report.review()).orElseThrow();
-    Stage stage = stage(report);
-    boolean canSubmit =
-        report.canEdit()
-            && report.decided()
-            && (stage == Stage.EDIT || stage == Stage.WAIT || report.outdated());
+
     return new ReportPage(
         CaseHeader.of(view, "/documents"),
         summary,
-        stage.name(),
+        stage(report).name(),
         status(report),
-        ReportTask.dueDate(report.review(), report.template()).map(LondonTime::format).orElse(""),
-        report.template().address().orElse(""),
         report.requestedChanges().orElse(""),
         report.outdated(),
         report.status().signOffLapsed(),
         report.missingSections().stream()
             .map(section -> Link.to(section.heading(), editUrl(summary, section)))
             .toList(),
-        canSubmit
-            ? report.signers().stream()
-                .map(person -> new Signer(person.value(), report.nameOf(person)))
-                .toList()
-            : List.of(),
+        signers(report),
+        sending(report),
+        report.submission().orElse(0L),
+        report.sections().stream().map(section -> section(report, summary, section)).toList(),
+        view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");
+  }
+
+  private static Signers signers(ReportView report) {
+    List<Option> people =
+        report.signers().stream()
+            .map(person -> new Option(person.value(), report.nameOf(person)))
+            .toList();
+    return new Signers(
+        report.canSubmit() ? people : List.of(),
         report.signers().equals(List.of(report.reader())),
         report
             .status()
             .awaitedChair()
             .filter(chair -> !report.signers().contains(chair))
-            .isPresent(),
-        sendingSteps(report),
-        report.submission().orElse(0L),
-        reason,
-        report.sections().stream().map(section -> section(report, summary, section)).toList(),
-        view.caller().inBusinessUnit() ? LetterheadPage.url(view.caller()) : "",
-        UUID.randomUUID().toString(),
-        ErrorSummary.of(errors));
+            .isPresent());
+  }
+
+  private static Sending sending(ReportView report) {
+    return new Sending(
+        ReportTask.dueDate(report.review(), report.template()).map(LondonTime::format).orElse(""),
+        report.template().address().orElse(""),
+        sendingSteps(report));
   }
 
   private static Stage stage(ReportView report) {
@@ -143,20 +145,18 @@ public record ReportPage(
   }
 
   private static String status(ReportView report) {
+    if (report.signOff().isPresent()) {
+      ReportView.Act signOff = report.signOff().get();
+      return "Signed off by " + signOff.name() + " on " + day(signOff) + ".";
+    }
+    if (report.returned().isPresent()) {
+      ReportView.Act returned = report.returned().get();
+      return returned.name() + " asked for changes on " + day(returned) + ".";
+    }
     return report
-        .signOff()
-        .map(act -> "Signed off by " + act.name() + " on " + day(act) + ".")
-        .or(
-            () ->
-                report
-                    .returned()
-                    .map(act -> act.name() + " asked for changes on " + day(act) + "."))
-        .or(
-            () ->
-                report
-                    .status()
-                    .awaitedChair()
-                    .map(chair -> "Sent to " + report.nameOf(chair) + " for sign-off."))
+        .status()
+        .awaitedChair()
+        .map(chair -> "Sent to " + report.nameOf(chair) + " for sign-off.")
         .orElse("The business unit has not sent this draft for sign-off yet.");
   }
 
@@ -172,11 +172,7 @@ public record ReportPage(
         .flatMap(id -> report.review().step(id).stream())
         .filter(step -> step.state() == StepStatus.State.OPEN)
         .map(step -> step.step().id())
-        .filter(
-            id ->
-                view.caller().inBusinessUnit()
-                    || view.theirs().stream()
-                        .anyMatch(task -> task.review().equals(review) && task.step().equals(id)))
+        .filter(report::canRecordSending)
         .map(id -> Link.to("Record that the report was sent", steps + Urls.of(id, "do")))
         .toList();
   }

@@ -6,8 +6,6 @@ import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.document.pdf.Passage;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the form for one section of a report.
@@ -25,26 +23,16 @@ public record ReportSectionPage(
     String heading,
     String hint,
     List<Passage.Table> tables,
-    String text,
-    long revision,
     List<Conflict> conflict,
     String draft,
     String warning,
-    boolean hasNext,
-    ErrorSummary errors) {
-
-  static final String TEXT = "text";
+    boolean hasNext) {
 
   /** A version that was saved while the user had the form open. */
   public record Conflict(String author, String text) {}
 
-  static ReportSectionPage of(
-      ReportView report,
-      ReportSection section,
-      String text,
-      long revision,
-      boolean conflict,
-      List<FieldError> errors) {
+  static ReportSectionPage of(ReportView report, ReportSection section, boolean conflict) {
+
     ReportSummary summary = ReportSummary.of(report.caseView(), report.review()).orElseThrow();
     return new ReportSectionPage(
         CaseHeader.of(report.caseView(), "/documents"),
@@ -54,13 +42,10 @@ public record ReportSectionPage(
         section.heading(),
         section.template().hint().orElse(""),
         Stream.concat(section.leadingTables().stream(), section.trailingTables().stream()).toList(),
-        text,
-        revision,
         conflict ? List.of(new Conflict(editor(section), section.text())) : List.of(),
         section.draft().equals(section.text()) ? "" : section.draft(),
         warning(report),
-        section.number() < report.sections().size(),
-        ErrorSummary.of(errors));
+        section.number() < report.sections().size());
   }
 
   static String editor(ReportSection section) {

@@ -76,9 +76,7 @@ public record ReportSummary(
     boolean signs = status.awaitedChair().equals(Optional.of(view.caller().user().person()));
     boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
     String editing =
-        view.caller().inBusinessUnit() && status.awaitedChair().isEmpty() && !signedOff
-            ? "Edit the report"
-            : "Read the report";
+        ReportView.awaitsEditingBy(view.caller(), status) ? "Edit the report" : "Read the report";
     boolean notNeeded =
         status.state() == ReportStatus.State.DRAFT
             && template.sentAt().stream()

@@ -18,7 +18,6 @@ import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -137,10 +136,7 @@ class HistoryPagesTest {
   @Test
   void say_what_a_removal_leaves() {
     PastReview review = view().review();
-    assertThat(
-            render(
-                "removal",
-                RemovalPage.of(UNIT, review, review.item("r"), FormData.empty(), List.of())))
+    assertThat(render("removal", RemovalPage.of(UNIT, review, review.item("r"))))
         .contains("Remove this recommendation?", "Its actions will stay.");
   }
 }

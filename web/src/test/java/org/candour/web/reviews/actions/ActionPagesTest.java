@@ -1,17 +1,17 @@
 package org.candour.web.reviews.actions;
 
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.request.ListRows;
@@ -34,7 +34,6 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -102,15 +101,9 @@ class ActionPagesTest {
         List.of("Rapid review"),
         List.of("Figures.xlsx"),
         view.assessment().plan().actions().get(0).state().isOpen(),
-        Map.of());
-  }
-
-  private static FormData formData(String... fields) {
-    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
-    for (int i = 0; i < fields.length; i += 2) {
-      sent.putSingle(fields[i], fields[i + 1]);
-    }
-    return new FormData(sent);
+        Map.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Test
@@ -135,19 +128,14 @@ class ActionPagesTest {
     Page frame = Page.of(open.caller(), MenuSection.ACTIONS, "Action 1");
     String html =
         TestPageRenderer.page(
-            "actions/action.vm",
-            frame,
-            ActionPage.of(action(open), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
+            "actions/action.vm", frame, ActionPage.of(action(open), List.of(), TODAY));
     assertTrue(html.contains(">Progress<"), html);
     assertTrue(html.contains("Due in 14 days"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
     assertFalse(html.contains("Sign off this action"), html);
     String done =
         TestPageRenderer.page(
-            "actions/action.vm",
-            frame,
-            ActionPage.of(
-                action(planned(true)), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
+            "actions/action.vm", frame, ActionPage.of(action(planned(true)), List.of(), TODAY));
     assertFalse(done.contains(">Progress<"), done);
     assertTrue(done.contains("Sign off this action"), done);
   }
@@ -194,19 +182,20 @@ class ActionPagesTest {
             "2026",
             "what-2",
             "Write it down.");
-    AddActionsForm form = new AddActionsForm(formData);
-    assertEquals(
-        List.of("owner-2", "by-2"), form.errors().stream().map(FieldError::control).toList());
-    ActionCommand.AgreeActions command = (ActionCommand.AgreeActions) form.command();
+    ActionCommand.AgreeActions command = AddActionsForm.command(formData.with("what-2", ""));
     assertEquals(Optional.of("report"), command.step());
     assertEquals("police", command.actions().get(0).agency());
     assertEquals("mo", command.actions().get(0).person().orElseThrow().value());
     CaseView view = planned(false);
     String html =
-        TestPageRenderer.page(
-            "actions/add.vm",
-            CaseHeader.subpage(view, "Add"),
-            AddActionsPage.of(view, List.of(), formData, form.errors()));
+        TestPageRenderer.submitted(AddActionsForm.flow(view, List::of, formData), formData);
+    assertEquals(
+        List.of("owner-2", "by-2"),
+        Pattern.compile("id=\"([\\w-]+)-error\"")
+            .matcher(html)
+            .results()
+            .map(error -> error.group(1))
+            .toList());
     assertTrue(html.contains("Select an owner"), html);
     assertTrue(html.contains("Write it down.</textarea>"), html);
   }

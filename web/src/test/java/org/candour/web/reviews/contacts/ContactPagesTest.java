@@ -1,9 +1,8 @@
 package org.candour.web.reviews.contacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +18,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.CommandForm;
-import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.Test;
 
 class ContactPagesTest {
@@ -51,14 +48,6 @@ class ContactPagesTest {
               "review-1", "family-told", member, Map.of("outcome", new Value.Choice("declined"))));
     }
     return fixture;
-  }
-
-  private static FormData form(String... fields) {
-    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
-    for (int i = 0; i < fields.length; i += 2) {
-      sent.putSingle(fields[i], fields[i + 1]);
-    }
-    return new FormData(sent);
   }
 
   @Test
@@ -155,17 +144,12 @@ class ContactPagesTest {
                             new Value.Text("01632 960 001"),
                             "language",
                             new Value.Text("Polish")))));
-    CommandForm details = new ContactForms(view).details(view.contacts().people().get(0));
+    ContactDetailsForm details = new ContactDetailsForm(view, view.contacts().people().get(0));
 
-    assertThat(
-            render(
-                "cases/command.vm",
-                view,
-                details.page(view.caseView(), "/a", "/b", FormData.empty(), List.of())))
-        .contains("value=\"Polish\"");
-    assertThat(details.toCommand(form("telephone", "01632 960 001", "language", "Polish")))
+    assertThat(TestPageRenderer.html(details.flow().show())).contains("value=\"Polish\"");
+    assertThat(details.command(formData("telephone", "01632 960 001", "language", "Polish")))
         .isEmpty();
-    assertThat(details.toCommand(form("telephone", "", "language", "Polish")))
+    assertThat(details.command(formData("telephone", "", "language", "Polish")))
         .contains(
             new ContactCommand.ChangeContactDetails(
                 "relative-1", Map.of("telephone", new Value.NotKnown())));
@@ -175,11 +159,11 @@ class ContactPagesTest {
   void a_promise_needs_its_text_and_a_full_date() {
     ContactsView view = view(twoOfThreeTold());
 
-    assertThat(
-            new ContactForms(view)
-                .promise(view.contacts().people().get(0))
-                .errors(form("by-year", "2027")))
-        .extracting(FieldError::control)
-        .containsExactly("promise", "by");
+    FormFlow flow = new ContactLogForms(view, view.contacts().people().get(0)).promiseFlow();
+
+    assertThat(TestPageRenderer.submitted(flow, formData("by-year", "2027")))
+        .containsSubsequence(
+            "href=\"#promise\">Enter an answer for “What was promised”",
+            "href=\"#by\">Enter the day, month and year");
   }
 }

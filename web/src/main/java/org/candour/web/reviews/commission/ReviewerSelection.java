@@ -1,0 +1,69 @@
+package org.candour.web.reviews.commission;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.commission.CommissionView;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.engine.commission.Candidate;
+import org.candour.engine.commission.Commission;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
+import org.candour.web.reviews.form.FormFrame;
+import org.candour.web.reviews.form.ReviewControls;
+
+/**
+ * The action that the query of the reviewer tab selects, and what it applies to.
+ *
+ * @param entry the sequence number of a candidate or request, or the id of an appointment
+ */
+record ReviewerSelection(
+    ReviewerAction action, CommissionView view, CommissionView.OfReview review, String entry) {
+
+  /** Whether its entry exists, and its form is for this user. */
+  boolean isAvailable() {
+    return switch (action) {
+      case CANDIDATE, REQUEST -> review.commissions();
+      case APPOINT -> review.commissions() && candidate().isPresent();
+      case END -> view.canManage() && reviewer().isPresent();
+      case BUDGET, COST -> view.canManage();
+      case REPLY -> review.ownReview() && request().isPresent();
+    };
+  }
+
+  long sequence() {
+    return ReviewControls.numberOrZero(entry);
+  }
+
+  Optional<Candidate> candidate() {
+    return review.commission().candidate(sequence());
+  }
+
+  Optional<Commission.Request> request() {
+    return review.commission().request(sequence());
+  }
+
+  Optional<CommissionView.Reviewer> reviewer() {
+    return review.reviewers().stream()
+        .filter(reviewer -> reviewer.engagement().appointed().appointment().equals(entry))
+        .findFirst();
+  }
+
+  /** Returns the policy's questions about each candidate. */
+  List<PathwayQuestion> criteria() {
+    return Candidate.criteria(review.step(), view.caseView().assessment().facts());
+  }
+
+  Page layout() {
+    return CaseHeader.subpage(view.caseView(), action.heading());
+  }
+
+  FormFrame frame() {
+    CaseView caseView = view.caseView();
+    return new FormFrame(
+        review.review().type().name() + ", " + caseView.reference(),
+        action.heading(),
+        action.url(caseView, review.id(), entry),
+        ReviewerPage.url(caseView));
+  }
+}

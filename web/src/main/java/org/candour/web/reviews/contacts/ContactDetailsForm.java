@@ -1,0 +1,69 @@
+package org.candour.web.reviews.contacts;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.ContactCommand;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.criteria.Value;
+import org.candour.engine.contacts.Contact;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
+import org.candour.web.common.form.Question;
+import org.candour.web.reviews.form.FormFrame;
+
+/** The form that changes a person's contact details. It saves only what its user edited. */
+record ContactDetailsForm(ContactsView view, Contact person) {
+
+  public record View(
+      FormFrame frame, String person, List<Question> questions, String fingerprints) {}
+
+  FormFlow flow() {
+    return FormFlow.of(this::page)
+        .controls(new ContactQuestions(person.fields()).controls())
+        .check(data -> merge(data).conflicts(field -> "A colleague"));
+  }
+
+  /** Returns the command, or empty if the form changes nothing. */
+  Optional<CaseCommand> command(FormData data) {
+    FormMerge merge = merge(data);
+    Map<String, Value> changes = new HashMap<>(merge.changes());
+    merge.cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ContactCommand.ChangeContactDetails(person.id(), changes));
+  }
+
+  /** A subject who is not listed yet has no page to return to. */
+  String back() {
+    return view.contacts().person(person.id()).isPresent()
+        ? ContactUrls.person(view, person.id())
+        : ContactUrls.list(view);
+  }
+
+  private FormMerge merge(FormData data) {
+    Map<String, Value> stored = new HashMap<>(person.details());
+    stored.values().removeIf(Value.Erased.class::isInstance);
+    return new FormMerge("", person.fields(), stored, data);
+  }
+
+  private FormPage page(FormView form) {
+    String heading = "Contact details";
+    String action = ContactUrls.person(view, person.id()) + "/details";
+    FormMerge merge = merge(form.data());
+    return new FormPage(
+        "contacts/details.vm",
+        CaseHeader.subpage(view.caseView(), heading),
+        new View(
+            new FormFrame(CaseHeader.name(view.caseView()), heading, action, back()),
+            ContactLine.title(person),
+            new ContactQuestions(person.fields()).toView(merge.forRedisplay(), form.errors()),
+            merge.shown()));
+  }
+}

@@ -1,0 +1,91 @@
+package org.candour.web.reviews.contacts;
+
+import static org.candour.web.reviews.form.ReviewControls.question;
+import static org.candour.web.reviews.form.ReviewControls.required;
+
+import java.util.List;
+import org.candour.application.common.command.ContactCommand;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Promise;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.Question;
+import org.candour.web.reviews.form.FormFrame;
+
+/** The forms that name the lead contact, add a practitioner and close a promise. */
+record ContactListForms(ContactsView view) {
+  private static final Control<String> NOTE =
+      required(ContactFields.NOTE_FIELD).map(Value::displayText);
+
+  public record LeadView(FormFrame frame, List<Option> candidates) {}
+
+  public record PractitionerView(FormFrame frame, List<Question> questions) {}
+
+  public record ClosingView(FormFrame frame, String promise) {}
+
+  FormFlow leadFlow() {
+    FormFrame frame = frame("Name the family contact", back() + "/lead");
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "contacts/lead.vm", layout(frame), new LeadView(frame, view.candidates())))
+        .controls(lead());
+  }
+
+  ContactCommand.NameFamilyContact leadCommand(FormData data) {
+    return new ContactCommand.NameFamilyContact(new PersonId(lead().get(data)));
+  }
+
+  private Control<String> lead() {
+    return required(question("person", "Family contact", view.candidates()))
+        .map(Value::displayText);
+  }
+
+  FormFlow practitionerFlow() {
+    FormFrame frame = frame("Add a practitioner", back() + "/practitioner");
+    ContactQuestions questions = ContactQuestions.OF_NEW_PRACTITIONER;
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "contacts/practitioner.vm",
+                    layout(frame),
+                    new PractitionerView(frame, questions.toView(form.data(), form.errors()))))
+        .controls(questions.controls());
+  }
+
+  ContactCommand.AddPractitioner practitionerCommand(FormData data) {
+    return new ContactCommand.AddPractitioner(ContactQuestions.OF_NEW_PRACTITIONER.answers(data));
+  }
+
+  FormFlow closingFlow(Promise promise) {
+    FormFrame frame = frame("Close a promise", ContactUrls.promise(view, promise));
+    ClosingView closing = new ClosingView(frame, promise.text().displayText());
+    return FormFlow.of(form -> new FormPage("contacts/close-promise.vm", layout(frame), closing))
+        .controls(NOTE)
+        .acceptingPastEvent();
+  }
+
+  ContactCommand.ClosePromise closingCommand(Promise promise, FormData data) {
+    return new ContactCommand.ClosePromise(promise.id(), NOTE.get(data));
+  }
+
+  String back() {
+    return ContactUrls.list(view);
+  }
+
+  private FormFrame frame(String heading, String action) {
+    return new FormFrame(CaseHeader.name(view.caseView()), heading, action, back());
+  }
+
+  private Page layout(FormFrame frame) {
+    return CaseHeader.subpage(view.caseView(), frame.heading());
+  }
+}
