@@ -1,0 +1,128 @@
+package org.candour.web.reviews.form;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.reviews.documents.DocumentPage;
+import org.candour.web.reviews.reports.ReportPage;
+import org.candour.web.reviews.reports.ReportSummary;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The forms of a review's later stages")
+class ReviewFormTemplatesTest {
+  private static final CaseView CASE = CasePageFixture.all().findFirst().orElseThrow().view();
+  private static final FormFrame FRAME = new FormFrame("Case", "Heading", "/action", "/back");
+  private static final List<Option> OPTIONS =
+      List.of(new Option("a", "Ann"), new Option("b", "Bo"));
+
+  private static String render(String template, Object view) {
+    return TestPageRenderer.page(template, CaseHeader.subpage(CASE, "Form"), view);
+  }
+
+  @Test
+  void each_unanswered_comment_has_its_own_controls() {
+    DocumentPage.CommentLine comment =
+        new DocumentPage.CommentLine(
+            7, "Pages 1 & 2", "Unclear", "Ann", false, "Not answered", "yellow", "", "", true);
+    DocumentPage page =
+        new DocumentPage(
+            CaseHeader.of(CASE, "/report"),
+            "Report",
+            "/action",
+            true,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(new DocumentPage.Circulation("Sent", "", "")),
+            List.of(),
+            List.of(),
+            List.of(comment),
+            List.of());
+
+    assertThat(render("documents/document.vm", page))
+        .containsSubsequence(
+            "Your answer",
+            " on Pages 1 &amp; 2",
+            "name=\"accepted-7\"",
+            ">Accepted<",
+            ">Not accepted<",
+            "name=\"reply-7\"");
+  }
+
+  @Test
+  void a_report_can_be_sent_to_one_of_several_chairs_and_signed_off() {
+    assertThat(report("EDIT")).contains("id=\"chair-2\"", "Send for sign-off");
+    assertThat(report("SIGN")).contains("name=\"submission\" value=\"4\"", "name=\"reason\"");
+  }
+
+  private static String report(String stage) {
+    ReportSummary summary =
+        new ReportSummary("Report", "panel", "/report", "Draft", "grey", "", "", false, List.of());
+    return render(
+        "reports/report.vm",
+        new ReportPage(
+            CaseHeader.of(CASE, "/documents"),
+            summary,
+            stage,
+            "",
+            "",
+            false,
+            false,
+            List.of(),
+            new ReportPage.Signers(OPTIONS, false, false),
+            new ReportPage.Sending("", "", List.of()),
+            4,
+            List.of(),
+            ""));
+  }
+
+  @Test
+  void an_impact_check_uses_the_field_names_of_the_engine() {
+    Map<String, Object> view =
+        Map.of("frame", FRAME, "description", "Ring", "measure", "Ten calls", "results", OPTIONS);
+
+    assertThat(render("actions/book.vm", view))
+        .contains(ActionPlanEvent.ImpactCheckBooked.METHOD, "Measure of success: Ten calls");
+    assertThat(render("actions/check.vm", view))
+        .contains(ActionPlanEvent.ImpactChecked.EVIDENCE, "next-day");
+  }
+
+  @Test
+  void an_appointment_lists_the_criteria_that_are_not_met() {
+    Map<String, Object> view =
+        Map.of(
+            "frame",
+            FRAME,
+            "name",
+            "Ann",
+            "quote",
+            "£5",
+            "unmetCriteria",
+            List.of("Independent? No"),
+            "needsReason",
+            true,
+            "questions",
+            List.of(),
+            "decidedBy",
+            "the chair");
+
+    assertThat(render("commission/appoint.vm", view))
+        .contains("Independent? No", "answer-reason", "made by the chair.");
+  }
+
+  @Test
+  void a_reply_shows_the_request() {
+    assertThat(render("commission/reply.vm", Map.of("frame", FRAME, "request", "Any news?")))
+        .contains("Any news?", "answer-" + CommissionEvent.MESSAGE);
+  }
+}
