@@ -1,18 +1,18 @@
 package org.candour.config;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.config.yaml.YamlNode;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyNode;
+import org.candour.domain.rule.Sentence;
 
 /**
  * Generates the reference page of the framework language from its JSON Schema. It has a section for
  * each part, giving each key's type, whether it is required, its purpose and an example.
  */
 public final class LanguageReferenceGenerator {
-  private final FrameworkJsonSchema schema = FrameworkJsonSchema.read();
 
   private LanguageReferenceGenerator() {}
 
@@ -25,31 +25,33 @@ public final class LanguageReferenceGenerator {
     return "# The framework language\n\nEvery value is read as text: `no` and"
         + " `2026-04-01` are not converted to other types. Keys can be in any order."
         + " Where a list is expected, a single value counts as a list of one.\n"
-        + schema.parts().values().stream().map(this::section).collect(Collectors.joining());
+        + FrameworkSchema.parts().values().stream()
+            .map(this::section)
+            .collect(Collectors.joining());
   }
 
-  private String section(YamlNode.Keys part) {
+  private String section(PolicyNode part) {
     return "\n## "
         + title(part)
         + "\n\n"
         + description(part)
         + "\n\n| key | takes | needed | what it is | for example |\n|---|---|---|---|---|\n"
-        + schema.keys(part).entrySet().stream()
+        + FrameworkSchema.keys(part).entrySet().stream()
             .map(e -> row(part, e.getKey(), e.getValue()))
             .collect(Collectors.joining());
   }
 
-  private String row(YamlNode.Keys part, String key, YamlNode.Keys takes) {
+  private String row(PolicyNode part, String key, PolicyNode schema) {
     String example =
-        FrameworkJsonSchema.texts(takes, "examples").stream()
+        schema.texts("examples").stream()
             .findFirst()
             .map(line -> "`" + key + ": " + line + "`")
             .orElse("");
     return List.of(
                 "`" + key + "`",
-                typeText(takes),
+                typeText(schema),
                 requirementText(part, key),
-                description(takes),
+                description(schema),
                 example)
             .stream()
             .map(cell -> cell.replace("|", "\\|"))
@@ -58,76 +60,73 @@ public final class LanguageReferenceGenerator {
   }
 
   /** Returns whether a key is required always, only in one form of the part, or never. */
-  private String requirementText(YamlNode.Keys part, String key) {
+  private String requirementText(PolicyNode part, String key) {
     if (isAlwaysRequired(part, key)) {
       return "yes";
     }
     boolean sometimes =
-        schema.applicableSchemas(part).stream()
-            .filter(s -> FrameworkJsonSchema.childSchemas(s, "properties").containsKey(key))
-            .anyMatch(s -> FrameworkJsonSchema.texts(s, "required").contains(key));
+        FrameworkSchema.applicable(List.of(part)).stream()
+            .filter(subschema -> subschema.get("properties").has(key))
+            .anyMatch(subschema -> subschema.texts("required").contains(key));
     return sometimes ? "in this form" : "no";
   }
 
-  private boolean isAlwaysRequired(YamlNode.Keys part, String key) {
-    return FrameworkJsonSchema.texts(part, "required").contains(key)
-        || FrameworkJsonSchema.items(part, "allOf").stream().anyMatch(s -> isAlwaysRequired(s, key))
-        || FrameworkJsonSchema.ref(part)
-            .map(schema::definition)
-            .map(s -> isAlwaysRequired(s, key))
+  private boolean isAlwaysRequired(PolicyNode part, String key) {
+    return part.texts("required").contains(key)
+        || part.items("allOf").stream().anyMatch(subschema -> isAlwaysRequired(subschema, key))
+        || FrameworkSchema.ref(part)
+            .map(FrameworkSchema::definition)
+            .map(subschema -> isAlwaysRequired(subschema, key))
             .orElse(false);
   }
 
-  private String typeText(YamlNode.Keys takes) {
-    Optional<String> ref = FrameworkJsonSchema.ref(takes);
+  private String typeText(PolicyNode schema) {
+    Optional<String> ref = FrameworkSchema.ref(schema);
     if (ref.isPresent()) {
-      return named(schema.definition(ref.get()));
+      return named(FrameworkSchema.definition(ref.get()));
     }
-    Optional<String> only = FrameworkJsonSchema.text(takes, "const");
+    Optional<String> only = schema.findText("const");
     if (only.isPresent()) {
       return "“" + only.get() + "”";
     }
-    List<String> words = FrameworkJsonSchema.texts(takes, "enum");
+    List<String> words = schema.texts("enum");
     if (!words.isEmpty()) {
       return words.stream().map(w -> "“" + w + "”").collect(Collectors.joining(", "));
     }
-    List<YamlNode.Keys> forms = FrameworkJsonSchema.items(takes, "anyOf");
+    List<PolicyNode> forms = schema.items("anyOf");
     return forms.isEmpty()
-        ? plain(takes)
+        ? plain(schema)
         : forms.stream().map(this::typeText).distinct().collect(Collectors.joining(" or "));
   }
 
-  private String named(YamlNode.Keys definition) {
-    Optional<String> title = FrameworkJsonSchema.text(definition, "title");
+  private String named(PolicyNode definition) {
+    Optional<String> title = definition.findText("title");
     return title
-        .map(t -> "[" + uncapitalise(t) + "](#" + t.toLowerCase(Locale.UK).replace(' ', '-') + ")")
-        .orElseGet(() -> uncapitalise(description(definition).replaceFirst("\\.$", "")));
+        .map(
+            t ->
+                "["
+                    + Sentence.uncapitalise(t)
+                    + "](#"
+                    + t.toLowerCase(Locale.UK).replace(' ', '-')
+                    + ")")
+        .orElseGet(() -> Sentence.uncapitalise(description(definition).replaceFirst("\\.$", "")));
   }
 
-  private String plain(YamlNode.Keys takes) {
-    List<String> parts = new ArrayList<>();
-    if (takes.at("items").orElse(null) instanceof YamlNode.Keys item) {
-      parts.add("a list, each " + typeText(item));
-    } else if (takes.at("additionalProperties").orElse(null) instanceof YamlNode.Keys each) {
-      parts.add("ids, each with " + typeText(each));
-    } else {
-      parts.add(
-          FrameworkJsonSchema.text(takes, "type").filter("string"::equals).isPresent()
-              ? "text"
-              : "a whole number");
+  private String plain(PolicyNode schema) {
+    if (schema.get("items").isMapping()) {
+      return "a list, each " + typeText(schema.get("items"));
     }
-    return String.join(" ", parts);
+    if (schema.get("additionalProperties").isMapping()) {
+      return "ids, each with " + typeText(schema.get("additionalProperties"));
+    }
+    return schema.get("type").is("string") ? "text" : "a whole number";
   }
 
-  private static String title(YamlNode.Keys part) {
-    return FrameworkJsonSchema.text(part, "title").orElse("");
+  private static String title(PolicyNode part) {
+    return part.text("title");
   }
 
-  private static String description(YamlNode.Keys schema) {
-    return FrameworkJsonSchema.text(schema, "description").orElse("");
-  }
-
-  private static String uncapitalise(String text) {
-    return text.isEmpty() ? text : text.substring(0, 1).toLowerCase(Locale.UK) + text.substring(1);
+  private static String description(PolicyNode schema) {
+    return schema.text("description");
   }
 }

@@ -3,7 +3,6 @@ package org.candour.config;
 import java.text.Normalizer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.yaml.YamlNode;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * The canonical spelling of the keys and values that the published schema allows at each position
@@ -111,24 +111,19 @@ final class SchemaSpellings {
               + "|(chair of|planned|every|next meeting of|next meeting in the calendar of) .+");
 
   private final Map<String, Position> forms = new HashMap<>();
-  private final FrameworkJsonSchema schema;
+
   private final Position root;
 
-  private SchemaSpellings(FrameworkJsonSchema schema) {
-    this.schema = schema;
-    Deque<List<YamlNode.Keys>> open = new ArrayDeque<>(List.of(List.of(schema.root())));
+  SchemaSpellings() {
+    Deque<List<PolicyNode>> open = new ArrayDeque<>(List.of(List.of(FrameworkSchema.root())));
     String first = id(open.element());
     while (!open.isEmpty()) {
-      List<YamlNode.Keys> here = open.pop();
+      List<PolicyNode> here = open.pop();
       if (!forms.containsKey(id(here))) {
         forms.put(id(here), form(here, open));
       }
     }
     this.root = Objects.requireNonNull(forms.get(first));
-  }
-
-  static SchemaSpellings of(FrameworkJsonSchema schema) {
-    return new SchemaSpellings(schema);
   }
 
   Position root() {
@@ -143,36 +138,33 @@ final class SchemaSpellings {
     return form.items().map(forms::get);
   }
 
-  private Position form(List<YamlNode.Keys> here, Deque<List<YamlNode.Keys>> open) {
-    Collection<YamlNode.Keys> all = all(here);
-    Map<String, List<YamlNode.Keys>> below = new LinkedHashMap<>();
-    List<YamlNode.Keys> others = new ArrayList<>();
-    List<YamlNode.Keys> items = new ArrayList<>();
+  private Position form(List<PolicyNode> here, Deque<List<PolicyNode>> open) {
+
+    Map<String, List<PolicyNode>> below = new LinkedHashMap<>();
+    List<PolicyNode> others = new ArrayList<>();
+    List<PolicyNode> items = new ArrayList<>();
     Map<String, String> words = new HashMap<>();
     List<Pattern> patterns = new ArrayList<>();
     boolean ids = false;
     boolean refers = false;
     boolean anyText = false;
-    for (YamlNode.Keys keys : all) {
-      FrameworkJsonSchema.childSchemas(keys, "properties")
-          .forEach(
-              (key, otherKeys) ->
-                  below.computeIfAbsent(key, k -> new ArrayList<>()).add(otherKeys));
-      keys(keys, "additionalProperties").ifPresent(others::add);
-      keys(keys, "items").ifPresent(items::add);
-      ids |= keys(keys, "propertyNames").isPresent();
-      refers |= keys.at("x-names").isPresent() || keys.at("x-words").isPresent();
-      FrameworkJsonSchema.texts(keys, "enum")
-          .forEach(word -> words.put(normaliseToLowerCase(word), word));
-      FrameworkJsonSchema.text(keys, "const")
-          .ifPresent(word -> words.put(normaliseToLowerCase(word), word));
-      Optional<String> pattern = FrameworkJsonSchema.text(keys, "pattern");
+    for (PolicyNode schema : FrameworkSchema.applicable(here)) {
+      for (PolicyNode property : schema.get("properties").children()) {
+        below.computeIfAbsent(property.key(), key -> new ArrayList<>()).add(property);
+      }
+      schema.findMapping("additionalProperties").ifPresent(others::add);
+      schema.findMapping("items").ifPresent(items::add);
+      ids |= schema.has("propertyNames");
+      refers |= schema.has("x-names") || schema.has("x-words");
+      schema.texts("enum").forEach(word -> words.put(normaliseToLowerCase(word), word));
+      schema.findText("const").ifPresent(word -> words.put(normaliseToLowerCase(word), word));
+      Optional<String> pattern = schema.findText("pattern");
       anyText |= pattern.equals(Optional.of(ANY_TEXT));
       pattern.filter(form -> !form.equals(ANY_TEXT)).map(Pattern::compile).ifPresent(patterns::add);
     }
     // A single text and a one-item list are interchangeable.
     Map<String, String> keys = new LinkedHashMap<>();
-    below.forEach((key, otherKeys) -> keys.put(key, enqueue(otherKeys, open)));
+    below.forEach((key, schemas) -> keys.put(key, enqueue(schemas, open)));
     Map<String, String> plain = new HashMap<>();
     keys.keySet().forEach(key -> plain.put(normaliseToLowerCase(key), key));
     return new Position(
@@ -187,30 +179,14 @@ final class SchemaSpellings {
         anyText);
   }
 
-  private static String enqueue(List<YamlNode.Keys> schemas, Deque<List<YamlNode.Keys>> open) {
+  private static String enqueue(List<PolicyNode> schemas, Deque<List<PolicyNode>> open) {
     open.push(schemas);
     return id(schemas);
   }
 
   /** Identifies schemas by their paths, because comparing their content would be slow. */
-  private static String id(List<YamlNode.Keys> schemas) {
-    return String.join(" ", schemas.stream().map(keys -> keys.location().path()).toList());
-  }
-
-  private Collection<YamlNode.Keys> all(List<YamlNode.Keys> schemas) {
-    Map<String, YamlNode.Keys> all = new LinkedHashMap<>();
-    schemas.forEach(keys -> gather(keys, all));
-    return all.values();
-  }
-
-  private void gather(YamlNode.Keys keys, Map<String, YamlNode.Keys> all) {
-    if (all.putIfAbsent(keys.location().path(), keys) == null) {
-      schema.subschemas(keys).forEach(otherKeys -> gather(otherKeys, all));
-    }
-  }
-
-  private static Optional<YamlNode.Keys> keys(YamlNode.Keys schema, String key) {
-    return schema.at(key).filter(YamlNode.Keys.class::isInstance).map(YamlNode.Keys.class::cast);
+  private static String id(List<PolicyNode> schemas) {
+    return String.join(" ", schemas.stream().map(schema -> schema.path().text()).toList());
   }
 
   /** Lower-cases a name whose only capital is its first letter; empty for any other name. */

@@ -34,8 +34,7 @@ final class SpellingNormaliser {
 
   /** A lazy holder, initialised when the first document is read. */
   private static final class Published {
-    private static final SpellingNormaliser SCHEMA =
-        new SpellingNormaliser(SchemaSpellings.of(FrameworkJsonSchema.read()));
+    private static final SpellingNormaliser SCHEMA = new SpellingNormaliser(new SchemaSpellings());
   }
 
   private final SchemaSpellings forms;

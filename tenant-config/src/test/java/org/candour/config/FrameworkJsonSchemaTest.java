@@ -1,10 +1,12 @@
 package org.candour.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
@@ -15,8 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,10 @@ import java.util.stream.Stream;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Category;
-import org.candour.config.yaml.YamlNode;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The published schema agrees with the reader")
 class FrameworkJsonSchemaTest {
   private static final int MORE = Integer.getInteger("candour.bent", 1);
-  private static final FrameworkJsonSchema SCHEMA = FrameworkJsonSchema.read();
+
   private static final JsonSchema VALIDATOR =
       JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
           .getSchema(new String(FrameworkJsonSchema.text(), StandardCharsets.UTF_8));
@@ -71,7 +74,7 @@ class FrameworkJsonSchemaTest {
     List<String> missing = new ArrayList<>();
     REQUESTED_KEYS.forEach(
         (part, keys) -> {
-          Set<String> known = SCHEMA.keys(SCHEMA.definition(part)).keySet();
+          Set<String> known = FrameworkSchema.keys(FrameworkSchema.definition(part)).keySet();
           keys.stream()
               .filter(key -> !known.contains(key))
               .forEach(
@@ -83,7 +86,7 @@ class FrameworkJsonSchemaTest {
                               + part
                               + "”. Add it under $defs → "
                               + part
-                              + " → properties of framework.schema.json, with a description"
+                              + " → properties of framework.schema.yaml, with a description"
                               + " and an example."));
         });
     assertEquals("", String.join("\n", missing));
@@ -92,11 +95,10 @@ class FrameworkJsonSchemaTest {
   @Test
   void every_key_of_the_schema_is_asked_for_by_the_reader_at_that_place() {
     List<String> unread = new ArrayList<>();
-    SCHEMA
-        .parts()
+    FrameworkSchema.parts()
         .forEach(
             (part, schema) ->
-                SCHEMA.keys(schema).keySet().stream()
+                FrameworkSchema.keys(schema).keySet().stream()
                     .filter(key -> !REQUESTED_KEYS.getOrDefault(part, Set.of()).contains(key))
                     .forEach(
                         key ->
@@ -106,7 +108,7 @@ class FrameworkJsonSchemaTest {
                                     + "” in “"
                                     + part
                                     + "”, and the reader never asked for it there. Read it, take it"
-                                    + " out of framework.schema.json, or use it in"
+                                    + " out of framework.schema.yaml, or use it in"
                                     + " every-key.yaml.")));
     assertEquals("", String.join("\n", unread));
   }
@@ -139,37 +141,25 @@ class FrameworkJsonSchemaTest {
 
   @Test
   void every_key_has_a_description_and_an_example() {
-    SCHEMA
-        .parts()
+    FrameworkSchema.parts()
         .forEach(
             (part, schema) ->
-                SCHEMA
-                    .keys(schema)
+                FrameworkSchema.keys(schema)
                     .forEach(
                         (key, takes) -> {
-                          assertTrue(
-                              FrameworkJsonSchema.text(takes, "description")
-                                  .orElse("")
-                                  .endsWith("."),
-                              part + ": " + key);
-                          assertFalse(
-                              FrameworkJsonSchema.texts(takes, "examples").isEmpty(),
-                              part + ": " + key);
+                          assertTrue(takes.text("description").endsWith("."), part + ": " + key);
+                          assertFalse(takes.texts("examples").isEmpty(), part + ": " + key);
                         }));
   }
 
   @Test
   void the_reference_page_has_a_section_per_part_and_a_row_per_key() throws IOException {
     String page = LanguageReferenceGenerator.markdown();
-    SCHEMA
-        .parts()
+    FrameworkSchema.parts()
         .forEach(
             (part, schema) -> {
-              assertTrue(
-                  page.contains("\n## " + FrameworkJsonSchema.text(schema, "title").orElseThrow()),
-                  part);
-              SCHEMA
-                  .keys(schema)
+              assertTrue(page.contains("\n## " + schema.findText("title").orElseThrow()), part);
+              FrameworkSchema.keys(schema)
                   .keySet()
                   .forEach(key -> assertTrue(page.contains("| `" + key + "` |"), part + key));
             });
@@ -225,17 +215,18 @@ class FrameworkJsonSchemaTest {
 
   /** Returns the schema definition that applies at a document path. */
   private static String part(String path) {
-    List<YamlNode.Keys> here = SCHEMA.applicableSchemas(SCHEMA.root());
+    List<PolicyNode> here = FrameworkSchema.applicable(List.of(FrameworkSchema.root()));
     for (String step : path.isEmpty() ? new String[0] : path.replace("[", ".[").split("\\.")) {
-      List<YamlNode.Keys> next = new ArrayList<>();
+      List<PolicyNode> next = new ArrayList<>();
       here.forEach(
-          schema -> below(schema, step).ifPresent(s -> next.addAll(SCHEMA.applicableSchemas(s))));
+          schema ->
+              below(schema, step)
+                  .ifPresent(s -> next.addAll(FrameworkSchema.applicable(List.of(s)))));
       here = next;
     }
-    Map<String, YamlNode.Keys> parts = new LinkedHashMap<>(SCHEMA.parts());
-    Set<YamlNode.Keys> applicable = Collections.newSetFromMap(new IdentityHashMap<>());
-    applicable.addAll(here);
-    parts.values().retainAll(applicable);
+    Map<String, PolicyNode> parts = new LinkedHashMap<>(FrameworkSchema.parts());
+    List<PolicyPath> applicable = here.stream().map(PolicyNode::path).toList();
+    parts.values().removeIf(part -> !applicable.contains(part.path()));
     assertEquals(
         1,
         parts.size(),
@@ -247,16 +238,14 @@ class FrameworkJsonSchemaTest {
     return parts.keySet().iterator().next();
   }
 
-  private static Optional<YamlNode.Keys> below(YamlNode.Keys schema, String step) {
+  private static Optional<PolicyNode> below(PolicyNode schema, String step) {
     if (step.startsWith("[")) {
-      return keys(schema, "items");
+      return schema.findMapping("items");
     }
-    return Optional.ofNullable(FrameworkJsonSchema.childSchemas(schema, "properties").get(step))
-        .or(() -> keys(schema, "additionalProperties"));
-  }
-
-  private static Optional<YamlNode.Keys> keys(YamlNode.Keys schema, String key) {
-    return schema.at(key).filter(YamlNode.Keys.class::isInstance).map(YamlNode.Keys.class::cast);
+    return schema
+        .get("properties")
+        .findMapping(step)
+        .or(() -> schema.findMapping("additionalProperties"));
   }
 
   private static byte[] everyKey() {
@@ -265,5 +254,32 @@ class FrameworkJsonSchemaTest {
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
+  }
+
+  @Test
+  void every_key_group_lists_only_keys_of_the_schema() {
+    Set<String> known = new TreeSet<>();
+    FrameworkSchema.parts()
+        .values()
+        .forEach(part -> known.addAll(FrameworkSchema.keys(part).keySet()));
+    assertThat(KeyGroup.values())
+        .hasSameSizeAs(FrameworkSchema.root().get("x-key-groups").keys())
+        .allSatisfy(
+            group ->
+                assertThat(group.keys())
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates()
+                    .filteredOn(key -> !known.contains(key))
+                    .isEmpty());
+  }
+
+  @Test
+  void the_published_json_is_the_source_without_its_key_groups() throws IOException {
+    ObjectMapper mapper = new ObjectMapper();
+    JsonNode published = mapper.readTree(FrameworkJsonSchema.text());
+
+    assertEquals(mapper.valueToTree(FrameworkSchema.readPublished().value()), published);
+    assertFalse(published.has("x-key-groups"));
+    assertTrue(published.at("/$defs/step/unevaluatedProperties").isBoolean());
   }
 }

@@ -3,21 +3,19 @@ package org.candour.config.builder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.candour.config.FrameworkReader;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyFormSubmission;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** A one-page form that adds or changes a whole step, panel, set of questions or similar. */
@@ -33,16 +31,10 @@ public abstract class BuilderForm {
 
   public static final String MOVE_DOWN = "down";
 
-  private static final Pattern STEP =
-      Pattern.compile("(reviews\\.[^.]+\\.steps|case duties)(?:\\.([^.]+))?");
-  private static final Pattern QUESTIONS =
-      Pattern.compile("(reviews\\.[^.]+\\.(?:referral|steps\\.[^.]+)|case duties\\.[^.]+)\\.asks");
-  private static final Pattern TOP_LEVEL = Pattern.compile("(bodies|ladders)(?:\\.([^.]+))?");
-
   final EditablePolicy policy;
 
   /** The policy as the form first showed it. */
-  final Node root;
+  final PolicyNode root;
 
   /**
    * The outcome of a submission.
@@ -54,31 +46,45 @@ public abstract class BuilderForm {
 
   BuilderForm(EditablePolicy policy) {
     this.policy = policy;
-    this.root = Node.copyOf(policy.lexicon().root());
+    this.root = policy.root().copy();
   }
 
   /**
    * Returns the form for a document path; empty if it has none. The path of a collection gives the
    * form that adds to it.
    */
-  public static Optional<BuilderForm> at(EditablePolicy policy, String path) {
-    Predicate<String> exists = at -> !policy.keys(at).isEmpty();
-    String parent = EditablePolicy.parentPath(path);
-    Matcher step = STEP.matcher(path);
-    Matcher topLevel = TOP_LEVEL.matcher(path);
-    if (step.matches() && (step.group(2) == null ? exists.test(parent) : exists.test(path))) {
-      return Optional.of(
-          new PathwayStepForm(policy, step.group(1), Objects.toString(step.group(2), "")));
-    } else if (QUESTIONS.matcher(path).matches() && exists.test(parent)) {
-      return Optional.of(new QuestionsForm(policy, parent));
-    } else if (path.matches("reviews\\.[^.]+\\.tests") && exists.test(parent)) {
-      return Optional.of(new CriterionForm(policy, parent));
-    } else if (topLevel.matches() && (topLevel.group(2) == null || exists.test(path))) {
-      String id = Objects.toString(topLevel.group(2), "");
-      return Optional.of(
-          path.startsWith("bodies") ? new PanelForm(policy, id) : new EscalationForm(policy, id));
+  public static Optional<BuilderForm> at(EditablePolicy policy, String at) {
+    PolicyPath path = PolicyPath.of(at);
+    PolicyPath parent = path.parent();
+    if (policy.at(parent).hasKeys()) {
+      if (path.isStepList()) {
+        return Optional.of(new PathwayStepForm(policy, path, ""));
+      }
+      if (path.endsWith("asks") && (parent.isStep() || parent.isReviewKey("referral"))) {
+        return Optional.of(new QuestionsForm(policy, parent));
+      }
+      if (path.isReviewKey("tests")) {
+        return Optional.of(new CriterionForm(policy, parent));
+      }
     }
-    return Optional.empty();
+    if (parent.isRoot()) {
+      return forMember(policy, path, "");
+    }
+    boolean existingMember = policy.at(parent).get(path.key()).hasKeys();
+    return existingMember ? forMember(policy, parent, path.key()) : Optional.empty();
+  }
+
+  /** Returns the form for a member of a collection, or for a new one if the id is empty. */
+  private static Optional<BuilderForm> forMember(
+      EditablePolicy policy, PolicyPath collection, String id) {
+    if (collection.isStepList()) {
+      return Optional.of(new PathwayStepForm(policy, collection, id));
+    }
+    return switch (collection.text()) {
+      case "bodies" -> Optional.of(new PanelForm(policy, id));
+      case "ladders" -> Optional.of(new EscalationForm(policy, id));
+      default -> Optional.empty();
+    };
   }
 
   public abstract String title();
@@ -88,7 +94,7 @@ public abstract class BuilderForm {
   abstract List<InputGroup> groups(Entries entries);
 
   /** Changes the document, or records errors in the entries. Returns the path of what changed. */
-  abstract String apply(Entries entries, PolicyDocument document);
+  abstract PolicyPath apply(Entries entries, PolicyDocument document);
 
   /** Returns the values with which the form opens. */
   public final FormValues values() {
@@ -111,7 +117,7 @@ public abstract class BuilderForm {
       rejectUnknownOptions(group.inputs(), entries);
     }
     PolicyDocument document = new PolicyDocument(policy);
-    String path = entries.errors().isEmpty() ? apply(entries, document) : "";
+    String path = entries.errors().isEmpty() ? apply(entries, document).text() : "";
     if (!entries.errors().isEmpty()) {
       return new Result(entries.errors(), policy.yaml(), path);
     }
@@ -130,13 +136,13 @@ public abstract class BuilderForm {
     return new Result(errors, errors.isEmpty() ? text : policy.yaml(), path);
   }
 
-  private static void rejectUnknownOptions(List<Input> inputs, Entries entries) {
-    for (Input input : inputs) {
+  private static void rejectUnknownOptions(List<FormField> inputs, Entries entries) {
+    for (FormField input : inputs) {
       Set<String> offered = new HashSet<>(entries.initial().all(input.name()));
       input.options().forEach(option -> offered.add(option.value()));
-      for (Input.Choice choice : input.choices()) {
-        offered.add(choice.value());
-        rejectUnknownOptions(choice.inputs(), entries);
+      for (FormField.Branch choice : input.branches()) {
+        offered.add(choice.key());
+        rejectUnknownOptions(choice.fields(), entries);
       }
       boolean closed =
           Set.of(Widget.SELECT, Widget.RADIOS, Widget.BOXES, Widget.CHOICE)
@@ -183,8 +189,8 @@ public abstract class BuilderForm {
   }
 
   /** Returns the items of these kinds that a section at a path can refer to. */
-  final List<PolicyFormOption> options(String path, String... kinds) {
-    return policy.lexicon().options(List.of(kinds), path, Map.of());
+  final List<PolicyFormOption> options(PolicyPath path, String... kinds) {
+    return policy.lexicon().options(List.of(kinds), path, PolicyNode.MISSING);
   }
 
   static String label(List<PolicyFormOption> options, String value) {

@@ -4,10 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.SectionNames;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -15,16 +19,16 @@ import org.candour.domain.rule.Sentence;
  */
 final class CriterionForm extends BuilderForm {
   private static final List<PolicyFormOption> STRENGTHS =
-      Input.optionsOf(
+      PolicyFormOption.listOf(
           "must meet", "It must be met",
           "mandatory", "If it is met, there must be a review",
           "must weigh", "It must be taken into account",
           "have regard", "It should be considered",
           "excludes", "If it is met, this type of review is ruled out");
 
-  private final String reviewPath;
+  private final PolicyPath reviewPath;
 
-  CriterionForm(EditablePolicy policy, String reviewPath) {
+  CriterionForm(EditablePolicy policy, PolicyPath reviewPath) {
     super(policy);
     this.reviewPath = reviewPath;
   }
@@ -51,40 +55,45 @@ final class CriterionForm extends BuilderForm {
             "about",
             "Add a criterion",
             List.of(
-                Input.text("name", "Name of the criterion"),
-                Input.of(Widget.LINES, "conditions", "Its conditions, one on each line")
+                FormField.text("name", "Name of the criterion"),
+                FormField.of(Widget.LINES, "conditions", "Its conditions, one on each line")
                     .withHint(
                         "For example, The adult has care and support needs. The referral will ask if each is true."),
-                Input.of(Widget.BOXES, "details", "Conditions that your policy already has", known),
-                Input.of(
+                FormField.of(
+                    Widget.BOXES, "details", "Conditions that your policy already has", known),
+                FormField.of(
                     Widget.RADIOS,
                     "how",
                     "How many of the conditions are needed?",
-                    Input.optionsOf("all of", "All of them", "any of", "Any one of them")),
-                Input.select("strength", "How does it affect the decision?", STRENGTHS))),
+                    PolicyFormOption.listOf("all of", "All of them", "any of", "Any one of them")),
+                FormField.select("strength", "How does it affect the decision?", STRENGTHS))),
         new SourceInputs(policy).group("warn"));
   }
 
   @Override
-  String apply(Entries entries, PolicyDocument document) {
+  PolicyPath apply(Entries entries, PolicyDocument document) {
     String name =
         entries.name(
             "name",
             "Enter the name of the criterion",
-            root.at(reviewPath).get("tests").namesExcept(""));
+            SectionNames.namesExcept(root.at(reviewPath).get("tests"), ""));
     List<String> facts = new ArrayList<>(entries.all("details"));
     for (String line : entries.lines("conditions")) {
-      NameValidator.problem(line, document.root().get("facts").namesExcept(""))
+      NameValidator.problem(line, SectionNames.namesExcept(document.root().get("facts"), ""))
           .ifPresent(problem -> entries.reject("conditions", problem));
       facts.add(
-          document.add("facts", line, Node.empty().set("name", line).set("takes", "yes or no")));
+          document.add(
+              PolicyPath.of("facts"),
+              line,
+              PolicyNode.empty().set("name", line).set("takes", "yes or no")));
     }
     if (facts.isEmpty()) {
       entries.reject("conditions", "Enter or select at least one condition");
     }
     String how = entries.required("how", "Select how many of the conditions are needed");
-    List<String> conditions = facts.stream().map(document.root().get("facts")::nameOf).toList();
-    Node criterion = Node.empty().set("name", name);
+    List<String> conditions =
+        facts.stream().map(id -> SectionNames.nameOf(document.root().get("facts"), id)).toList();
+    PolicyNode criterion = PolicyNode.empty().set("name", name);
     new SourceInputs(policy)
         .defineMainRule(
             entries,
@@ -99,10 +108,11 @@ final class CriterionForm extends BuilderForm {
             "warn");
     criterion.set("strength", entries.required("strength", "Select how it affects the decision"));
     criterion.set(how, facts.stream().map(fact -> Map.of("fact", fact)).toList());
-    Node referral = document.open(reviewPath + ".referral");
+    PolicyNode referral = document.open(reviewPath.child("referral"));
     referral.set(
         "facts",
         Stream.concat(referral.texts("facts").stream(), facts.stream()).distinct().toList());
-    return reviewPath + ".tests." + document.add(reviewPath + ".tests", name, criterion);
+    PolicyPath tests = reviewPath.child("tests");
+    return tests.child(document.add(tests, name, criterion));
   }
 }

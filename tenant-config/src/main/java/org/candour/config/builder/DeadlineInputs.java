@@ -8,12 +8,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.SectionNames;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /** A step's first time limit and who can extend it, on the step's form. */
-record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String id) {
+record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPath, String id) {
   private static final String TYPE = "deadline";
   private static final String NONE = "none";
   private static final String STATUTORY = "closed office days count";
@@ -22,44 +27,18 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
   private static final String ANY_MEETING = "next meeting in the calendar of ";
   private static final Pattern BY_MEETING =
       Pattern.compile("next meeting (?:of|in the calendar of) (\\S+)(?: after (\\S+))?");
-  private static final List<String> SHAPES =
-      List.of(
-          "within",
-          "by",
-          "between",
-          "not before",
-          "at least",
-          "not within",
-          "not between",
-          "not on",
-          "only on",
-          "every",
-          "earliest of",
-          "set by case");
-  private static final List<String> DETAILS =
-      List.of(
-          "of",
-          "before",
-          "until",
-          "each year",
-          "from the last time",
-          "including the day",
-          "by time",
-          "target",
-          STATUTORY,
-          "day set by");
 
-  private Node step() {
+  private PolicyNode step() {
     return root.at(stepsPath).get(id);
   }
 
   /**
    * Returns the mapping that holds a step's first limit: the step itself, or an item of its list.
    */
-  private static Optional<Node> firstLimit(Node step) {
-    return SHAPES.stream().anyMatch(step::has)
+  private static Optional<PolicyNode> firstLimit(PolicyNode step) {
+    return KeyGroup.TIME_LIMIT_SHAPES.occursIn(step)
         ? Optional.of(step)
-        : step.items("limits").stream().findFirst().map(Node::of);
+        : step.items("limits").stream().findFirst().map(PolicyNode::orEmpty);
   }
 
   void fill(FormValues values) {
@@ -79,15 +58,15 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
                       || (limit.has("extension")
                           && by.isEmpty()
                           && !limit.text("extension").equals(NONE));
-              values.put("extended-by", several ? Input.KEEP : String.join("", by));
+              values.put("extended-by", several ? FormField.KEEP : String.join("", by));
             });
   }
 
   /** Fills in a limit's fields and returns its type. */
-  private static String fill(Node limit, FormValues values) {
+  private static String fill(PolicyNode limit, FormValues values) {
     Matcher meeting = BY_MEETING.matcher(limit.text("by"));
-    if (limit.isMapping("of")) {
-      return Input.KEEP;
+    if (limit.get("of").isMapping()) {
+      return FormField.KEEP;
     } else if (values.putAmount("within", limit.text("within"))) {
       values.put("within-of", limit.text("of"));
       return "within";
@@ -112,11 +91,11 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
       values.put("case", limit.text("set by case"));
       return "case";
     }
-    return Input.KEEP;
+    return FormField.KEEP;
   }
 
   private List<PolicyFormOption> named(String... kinds) {
-    return policy.lexicon().options(List.of(kinds), stepsPath + "." + id, Map.of());
+    return policy.lexicon().options(List.of(kinds), stepsPath.child(id), PolicyNode.MISSING);
   }
 
   private List<PolicyFormOption> otherSteps() {
@@ -136,91 +115,95 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
   }
 
   /** Returns the mapping whose forms a deadline can take an answer from. */
-  private String reviewPath() {
-    return stepsPath.startsWith("reviews.") ? EditablePolicy.parentPath(stepsPath) : stepsPath;
+  private PolicyPath reviewPath() {
+    return stepsPath.isWithin("reviews") ? stepsPath.parent() : stepsPath;
   }
 
-  private static Stream<Node> questionLists(Node review) {
+  private static Stream<PolicyNode> questionLists(PolicyNode review) {
     return review.descendants().filter(node -> node.has("asks")).map(node -> node.get("asks"));
   }
 
   private List<PolicyFormOption> dateQuestions() {
-    List<PolicyFormOption> questions = Input.optionsOf(NEW_QUESTION, "A new question");
+    List<PolicyFormOption> questions = PolicyFormOption.listOf(NEW_QUESTION, "A new question");
     questionLists(root.at(reviewPath()))
         .forEach(
             askedQuestions ->
                 askedQuestions.keys().stream()
                     .filter(key -> askedQuestions.get(key).text("takes").equals("date"))
                     .forEach(
-                        key -> questions.addAll(Input.optionsOf(key, askedQuestions.nameOf(key)))));
+                        key ->
+                            questions.addAll(
+                                PolicyFormOption.listOf(
+                                    key, SectionNames.nameOf(askedQuestions, key)))));
     return questions;
   }
 
-  List<Input> inputs(List<PolicyFormOption> owners) {
-    List<PolicyFormOption> starts = Input.withFirst("referral", "The referral", otherSteps());
-    List<Input.Choice> types = new ArrayList<>();
+  List<FormField> inputs(List<PolicyFormOption> owners) {
+    List<PolicyFormOption> starts =
+        PolicyFormOption.withFirst("referral", "The referral", otherSteps());
+    List<FormField.Branch> types = new ArrayList<>();
     if (firstLimit(step())
-        .filter(limit -> fill(limit, new FormValues()).equals(Input.KEEP))
+        .filter(limit -> fill(limit, new FormValues()).equals(FormField.KEEP))
         .isPresent()) {
-      types.add(Input.choice(Input.KEEP, "Keep the current time limit"));
+      types.add(FormField.branch(FormField.KEEP, "Keep the current time limit"));
     }
     types.addAll(
         List.of(
-            Input.choice(
+            FormField.branch(
                 "within",
                 "Within a set time",
-                Input.of(Widget.AMOUNT, "within", "How long?"),
-                Input.select("within-of", "Counted from", events())),
-            Input.choice(
+                FormField.of(Widget.AMOUNT, "within", "How long?"),
+                FormField.select("within-of", "Counted from", events())),
+            FormField.branch(
                 "numbered",
                 "By a numbered working day",
-                Input.text("numbered", "Which day?").withHint("For example, 15"),
-                Input.select("numbered-of", "Counted from", events())),
-            Input.choice(
+                FormField.text("numbered", "Which day?").withHint("For example, 15"),
+                FormField.select("numbered-of", "Counted from", events())),
+            FormField.branch(
                 "ahead",
                 "A set time before a meeting or another step",
-                Input.of(Widget.AMOUNT, "ahead", "How long before?"),
-                Input.select("ahead-of", "Before what?", laterEvents())),
-            Input.choice(
+                FormField.of(Widget.AMOUNT, "ahead", "How long before?"),
+                FormField.select("ahead-of", "Before what?", laterEvents())),
+            FormField.branch(
                 "meeting",
                 "By the next meeting of a panel or group",
-                Input.select("meeting", "Which panel or group?", named("bodies")),
-                Input.select("meeting-after", "Its first meeting after", starts)),
-            Input.choice(
+                FormField.select("meeting", "Which panel or group?", named("bodies")),
+                FormField.select("meeting-after", "Its first meeting after", starts)),
+            FormField.branch(
                 "answer",
                 "By a date given in an answer",
-                Input.select("answer", "Which question gives the date?", dateQuestions())
+                FormField.select("answer", "Which question gives the date?", dateQuestions())
                     .withHint(
                         "The date is shown in task lists, so it will not be treated as personal data."),
-                Input.text("answer-new", "The new question"),
-                Input.select(
+                FormField.text("answer-new", "The new question"),
+                FormField.select(
                     "answer-at",
                     "Where is it asked?",
-                    stepsPath.startsWith("reviews.") ? starts : otherSteps())),
-            Input.choice(
+                    stepsPath.isWithin("reviews") ? starts : otherSteps())),
+            FormField.branch(
                 "every",
                 "At regular intervals",
-                Input.of(Widget.AMOUNT, "every", "How often?"),
-                Input.select("every-of", "Counted from", events())),
-            Input.choice(
+                FormField.of(Widget.AMOUNT, "every", "How often?"),
+                FormField.select("every-of", "Counted from", events())),
+            FormField.branch(
                 "case",
                 "Set for each case",
-                Input.text("case", "How is the date agreed? (optional)")),
-            Input.choice(NONE, "No deadline")));
+                FormField.text("case", "How is the date agreed? (optional)")),
+            FormField.branch(NONE, "No deadline")));
     List<PolicyFormOption> approvers =
         owners.stream().filter(owner -> !owner.value().matches("(each|every) .*")).toList();
     return List.of(
-        Input.oneOf(TYPE, "When is it due?", types),
-        Input.check(
+        FormField.oneOf(TYPE, "When is it due?", types),
+        FormField.check(
             "statutory",
             "Count working days on which your office is closed, as for a national deadline"),
-        Input.select(
+        FormField.select(
             "extended-by",
             "Who can extend or set the date?",
-            Input.withFirst("", "No one", approvers)));
+            PolicyFormOption.withFirst("", "No one", approvers)));
   }
 
-  void apply(Entries entries, PolicyDocument document, Node step) {
+  void apply(Entries entries, PolicyDocument document, PolicyNode step) {
     String type = entries.required(TYPE, "Select when it is due");
     if (type.equals(NONE)) {
       if (entries.changed("extended-by") && !entries.text("extended-by").isEmpty()) {
@@ -230,16 +213,15 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
       return;
     }
     boolean adding = firstLimit(step).isEmpty();
-    Node limit = firstLimit(step).orElseGet(Node::empty);
+    PolicyNode limit = firstLimit(step).orElseGet(PolicyNode::empty);
     if (adding) {
       new SourceInputs(policy).defineRule(entries, document, limit, sentence(entries), "remind");
-      step.set("limits", List.of(limit.entries()));
+      step.set("limits", List.of(limit));
     }
     if (entries.changed(TYPE)) {
-      limit.remove(SHAPES);
-      limit.remove(DETAILS);
+      limit.remove(KeyGroup.TIME_LIMIT_TERMS.keys());
       if (type.equals("case")) {
-        limit.remove(List.of("extension"));
+        limit.remove("extension");
       }
     }
     if (entries.changed(TYPE, type + "-of", type + "-after") || entries.amountChanged(type)) {
@@ -249,28 +231,27 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
       boolean workingDays =
           type.equals("numbered")
               || (limit.text("within") + limit.text("at least")).contains("working");
-      if (workingDays || !type.equals(Input.KEEP)) {
+      if (workingDays || !type.equals(FormField.KEEP)) {
         limit.set(STATUTORY, workingDays && entries.ticked("statutory") ? "yes" : "");
       }
     }
     PolicyDocument.reword(limit, sentence(entries.initial()), sentence(entries));
-    if (entries.changed(TYPE, "extended-by") && !entries.is("extended-by", Input.KEEP)) {
+    if (entries.changed(TYPE, "extended-by") && !entries.is("extended-by", FormField.KEEP)) {
       applyExtension(entries, document, limit);
     }
   }
 
-  private static void remove(Node step, Node limit) {
-    if (SHAPES.stream().anyMatch(step::has)) {
-      limit.remove(SHAPES);
-      limit.remove(DETAILS);
-      limit.remove(List.of("extension"));
+  private static void remove(PolicyNode step, PolicyNode limit) {
+    if (KeyGroup.TIME_LIMIT_SHAPES.occursIn(step)) {
+      limit.remove(KeyGroup.TIME_LIMIT_TERMS.keys());
+      limit.remove("extension");
     } else {
-      List<Object> limits = step.items("limits");
+      List<PolicyNode> limits = step.items("limits");
       step.set("limits", limits.subList(1, limits.size()));
     }
   }
 
-  private void applyType(String type, Entries entries, PolicyDocument document, Node limit) {
+  private void applyType(String type, Entries entries, PolicyDocument document, PolicyNode limit) {
     switch (type) {
       case "within", "every" ->
           limit.set(type, entries.amount(type)).set("of", start(entries, type));
@@ -318,7 +299,7 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
    * A case reaches a panel's agenda only through one of its steps; otherwise any meeting counts.
    */
   private String meeting(PolicyDocument document, String body) {
-    Node steps = document.open(stepsPath);
+    PolicyNode steps = document.open(stepsPath);
     return (steps.keys().stream().anyMatch(step -> steps.get(step).text("who").equals(body))
             ? MEETING
             : ANY_MEETING)
@@ -336,23 +317,29 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
       return chosen;
     }
     String where = entries.required("answer-at", "Select where the question is asked");
-    String asks = (where.equals("referral") ? reviewPath() : stepsPath) + "." + where + ".asks";
-    String name = entries.name("answer-new", "Enter the question", root.at(asks).namesExcept(""));
-    Node question = Node.empty().set("name", name).set("takes", "date").set("personal", "no");
+    PolicyPath questionsPath =
+        (where.equals("referral") ? reviewPath() : stepsPath).child(where).child("asks");
+    String name =
+        entries.name(
+            "answer-new",
+            "Enter the question",
+            SectionNames.namesExcept(root.at(questionsPath), ""));
+    PolicyNode question =
+        PolicyNode.empty().set("name", name).set("takes", "date").set("personal", "no");
     QuestionsForm.require(policy, entries, document, question, name);
-    return document.add(asks, name, question);
+    return document.add(questionsPath, name, question);
   }
 
-  private void applyExtension(Entries entries, PolicyDocument document, Node limit) {
-    String who = entries.text("extended-by");
+  private void applyExtension(Entries entries, PolicyDocument document, PolicyNode limit) {
+    String approver = entries.text("extended-by");
     if (limit.has("set by case") && !limit.has("extension")) {
-      limit.set("day set by", who);
-    } else if (who.isEmpty()) {
-      limit.remove(List.of("extension", "day set by"));
-    } else if (limit.isMapping("extension")) {
-      limit.get("extension").set("by", who);
+      limit.set("day set by", approver);
+    } else if (approver.isEmpty()) {
+      limit.remove("extension", "day set by");
+    } else if (limit.get("extension").isMapping()) {
+      limit.get("extension").set("by", approver);
     } else {
-      Node extension = Node.empty();
+      PolicyNode extension = PolicyNode.empty();
       new SourceInputs(policy)
           .defineRule(
               entries,
@@ -360,8 +347,8 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
               extension,
               "The deadline for “" + entries.text("name") + "” can be extended with approval.",
               "refuse");
-      limit.remove(List.of("day set by"));
-      limit.set("extension", extension.set("by", who));
+      limit.remove("day set by");
+      limit.set("extension", extension.set("by", approver));
     }
   }
 

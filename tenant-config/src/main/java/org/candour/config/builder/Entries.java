@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.config.form.FormField;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
@@ -19,8 +19,7 @@ import org.candour.domain.form.TextInput;
 final class Entries {
   private static final int MORE_ROWS = 3;
   private static final int MAX_NEW_ROWS = 60;
-  private static final Set<String> UNITS =
-      Set.of("working days", "days", "weeks", "months", "hours");
+
   private static final Pattern AMOUNT =
       Pattern.compile("(\\d+) (working day|day|week|month|hour)s?");
 
@@ -79,7 +78,7 @@ final class Entries {
   }
 
   boolean ticked(String field) {
-    return is(field, Input.YES);
+    return is(field, FormField.YES);
   }
 
   boolean changed(String... fields) {
@@ -168,7 +167,8 @@ final class Entries {
     if (!typed.matches("\\d{1,3}")) {
       reject(field, "Enter a whole number up to 999, such as 5");
     }
-    String unit = UNITS.contains(text(field + ".unit")) ? text(field + ".unit") : "working days";
+    String unit =
+        FormField.UNITS.contains(text(field + ".unit")) ? text(field + ".unit") : "working days";
     return typed + " " + (typed.equals("1") ? unit.substring(0, unit.length() - 1) : unit);
   }
 

@@ -4,9 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.candour.config.builder.Entries.RowKey;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.SectionNames;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** Adds or changes an escalation route: its stages and the decisions that use it. */
@@ -19,7 +23,7 @@ final class EscalationForm extends BuilderForm {
   private static final String MANAGERS = "the line managers of those who disagree";
 
   private final String id;
-  private final Node route;
+  private final PolicyNode route;
   private final SourceInputs source;
 
   EscalationForm(EditablePolicy policy, String id) {
@@ -37,7 +41,7 @@ final class EscalationForm extends BuilderForm {
   /** Returns every decision, by its document path. */
   private List<PolicyFormOption> decisions() {
     List<PolicyFormOption> decisions = new ArrayList<>();
-    Node reviews = root.get("reviews");
+    PolicyNode reviews = root.get("reviews");
     for (String review : reviews.keys()) {
       StepOrder order = new StepOrder(reviews.get(review).get("steps"));
       order.steps().keys().stream()
@@ -47,18 +51,19 @@ final class EscalationForm extends BuilderForm {
                   new PolicyFormOption(
                       "reviews." + review + ".steps." + step,
                       order.name(step),
-                      reviews.nameOf(review)))
+                      SectionNames.nameOf(reviews, review)))
           .forEach(decisions::add);
     }
     return decisions;
   }
 
   private List<PolicyFormOption> resolvers() {
-    List<PolicyFormOption> all = Input.optionsOf(NEW_ROLE, "A role that is not listed");
-    if (!root.get("outside").namesExcept("").contains(MANAGERS)) {
-      all.addAll(Input.optionsOf(MANAGERS, Sentence.capitalise(MANAGERS)));
+    List<PolicyFormOption> all = PolicyFormOption.listOf(NEW_ROLE, "A role that is not listed");
+    if (!SectionNames.namesExcept(root.get("outside"), "").contains(MANAGERS)) {
+      all.addAll(PolicyFormOption.listOf(MANAGERS, Sentence.capitalise(MANAGERS)));
     }
-    all.addAll(options("", "posts", "bodies", "chairs", "agencies", "tags", "outside"));
+    all.addAll(
+        policy.lexicon().options("posts", "bodies", "chairs", "agencies", "tags", "outside"));
     return all;
   }
 
@@ -74,9 +79,9 @@ final class EscalationForm extends BuilderForm {
   void fill(FormValues values) {
     values.put("name", route.text("name"));
     for (String number : stageNumbers()) {
-      Node stage = Node.of(route.items("rungs").get(Integer.parseInt(number)));
+      PolicyNode stage = route.items("rungs").get(Integer.parseInt(number));
       RowKey row = Entries.row(LIST, number);
-      values.put(row.field("who"), stage.has("who") ? stage.text("who") : Input.KEEP);
+      values.put(row.field("who"), stage.has("who") ? stage.text("who") : FormField.KEEP);
       if (!values.putAmount(row.field("within"), stage.text("within"))) {
         values.put(row.field("within"), stage.text("within"));
       }
@@ -85,7 +90,7 @@ final class EscalationForm extends BuilderForm {
         "decisions",
         decisions().stream()
             .map(PolicyFormOption::value)
-            .filter(path -> !id.isEmpty() && root.at(path).text(ROUTE).equals(id))
+            .filter(path -> !id.isEmpty() && root.at(PolicyPath.of(path)).text(ROUTE).equals(id))
             .toList());
   }
 
@@ -93,27 +98,28 @@ final class EscalationForm extends BuilderForm {
   List<InputGroup> groups(Entries entries) {
     List<InputGroup.Row> stages = new ArrayList<>();
     for (RowKey row : rows(entries)) {
-      List<Input> inputs =
+      List<FormField> inputs =
           new ArrayList<>(
               List.of(
-                  Input.select(row.field("who"), "Who resolves it?", resolvers()),
-                  Input.text(row.field("name"), "Name of the role"),
-                  Input.of(
+                  FormField.select(row.field("who"), "Who resolves it?", resolvers()),
+                  FormField.text(row.field("name"), "Name of the role"),
+                  FormField.of(
                       Widget.AMOUNT, row.field("within"), "How long do they have? (optional)")));
       if (!row.isNew()) {
-        inputs.add(Input.check(row.field("remove"), "Remove"));
+        inputs.add(FormField.check(row.field("remove"), "Remove"));
       }
       stages.add(
           new InputGroup.Row(
               "Stage " + (stages.size() + 1),
               inputs,
               "",
-              row.isNew() || route.isMapping("rungs")
+              row.isNew() || route.get("rungs").isMapping()
                   ? ""
                   : "ladders." + id + ".rungs[" + row.id() + "]"));
     }
     return List.of(
-        InputGroup.of("about", "Name", List.of(Input.text("name", "Name of the escalation route"))),
+        InputGroup.of(
+            "about", "Name", List.of(FormField.text("name", "Name of the escalation route"))),
         new InputGroup(
             "stages",
             "Stages",
@@ -125,18 +131,21 @@ final class EscalationForm extends BuilderForm {
             "decisions",
             "Decisions",
             List.of(
-                Input.of(
+                FormField.of(
                     Widget.BOXES, "decisions", "Which decisions use this route?", decisions()))),
         source.group(id.isEmpty() ? "refuse" : ""));
   }
 
   @Override
-  String apply(Entries entries, PolicyDocument document) {
+  PolicyPath apply(Entries entries, PolicyDocument document) {
     String name =
         entries.name(
-            "name", "Enter the name of the escalation route", root.get("ladders").namesExcept(id));
-    String routeId = id.isEmpty() ? document.add("ladders", name, Node.empty()) : id;
-    Node changed = document.open("ladders").open(routeId).set("name", name);
+            "name",
+            "Enter the name of the escalation route",
+            SectionNames.namesExcept(root.get("ladders"), id));
+    String routeId =
+        id.isEmpty() ? document.add(PolicyPath.of("ladders"), name, PolicyNode.empty()) : id;
+    PolicyNode changed = document.root().open("ladders").open(routeId).set("name", name);
     if (id.isEmpty()) {
       source.defineMainRule(
           entries,
@@ -149,23 +158,25 @@ final class EscalationForm extends BuilderForm {
     for (PolicyFormOption decision : decisions()) {
       boolean selected = entries.all("decisions").contains(decision.value());
       if (selected != entries.initial().all("decisions").contains(decision.value())) {
-        document.open(decision.value()).set(ROUTE, selected ? routeId : PanelForm.NOT_SET);
+        document
+            .open(PolicyPath.of(decision.value()))
+            .set(ROUTE, selected ? routeId : PanelForm.NOT_SET);
       }
     }
-    return "ladders." + routeId;
+    return changed.path();
   }
 
-  private void applyStages(Entries entries, PolicyDocument document, Node changed) {
-    List<Object> stages = new ArrayList<>();
+  private void applyStages(Entries entries, PolicyDocument document, PolicyNode changed) {
+    List<PolicyNode> stages = new ArrayList<>();
     List<RowKey> rows = rows(entries);
     for (RowKey row : rows) {
       if (entries.ticked(row.field("remove")) || entries.isBlank(row, "who", "name", "within")) {
         continue;
       }
-      Node stage =
+      PolicyNode stage =
           row.isNew()
-              ? Node.empty()
-              : Node.of(changed.items("rungs").get(Integer.parseInt(row.id())));
+              ? PolicyNode.empty()
+              : changed.items("rungs").get(Integer.parseInt(row.id())).orEmpty();
       if (row.isNew() || entries.changed(row.field("who"))) {
         stage.set("one of", "").set("who", resolver(entries, document, row));
       }
@@ -177,7 +188,7 @@ final class EscalationForm extends BuilderForm {
           stage.set("including the day", "").set("closed office days count", "");
         }
       }
-      stages.add(stage.entries());
+      stages.add(stage);
     }
     if (stages.isEmpty()) {
       entries.reject(rows.get(0).field("who"), "Select who resolves a disagreement first");
@@ -187,16 +198,16 @@ final class EscalationForm extends BuilderForm {
   }
 
   private String resolver(Entries entries, PolicyDocument document, RowKey row) {
-    String who = entries.required(row.field("who"), "Select who resolves it");
-    if (who.equals(MANAGERS)) {
-      Node outside = document.root().get("outside");
+    String resolver = entries.required(row.field("who"), "Select who resolves it");
+    if (resolver.equals(MANAGERS)) {
+      PolicyNode outside = document.root().get("outside");
       return outside.keys().stream()
           .filter(key -> outside.text(key).equals(MANAGERS))
           .findFirst()
-          .orElseGet(() -> document.add("outside", "line managers", MANAGERS));
+          .orElseGet(() -> document.add(PolicyPath.of("outside"), "line managers", MANAGERS));
     }
-    return who.equals(NEW_ROLE)
+    return resolver.equals(NEW_ROLE)
         ? PartyChoices.add(entries, document, source, row.field("name"), "posts")
-        : who;
+        : resolver;
   }
 }

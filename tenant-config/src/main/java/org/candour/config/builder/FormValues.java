@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.config.form.FormField;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.domain.form.TextInput;
 
@@ -44,7 +45,7 @@ public final class FormValues implements PolicyFormSubmission {
   }
 
   void tick(String name, boolean ticked) {
-    values.put(name, ticked ? List.of(Input.YES) : List.of());
+    values.put(name, ticked ? List.of(FormField.YES) : List.of());
   }
 
   /** Sets a number and its unit, and returns whether the period has that form. */

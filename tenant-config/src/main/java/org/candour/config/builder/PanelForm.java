@@ -8,22 +8,23 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.config.builder.Entries.RowKey;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyIdGenerator;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** Adds or changes a panel or group: its members, chair, quorum, voting and meetings. */
 final class PanelForm extends BuilderForm {
   static final String NOT_SET = "not set";
 
-  /** The settings that every panel must state, even if only as "not set". */
-  static final List<String> SETTINGS = List.of("chair", "quorum", "decides by");
-
   private static final String LIST = "member";
   private static final String NEW_ROLE = "new role";
   private static final String CASTING = "majority with a casting vote";
   private static final List<PolicyFormOption> WAYS =
-      Input.optionsOf(
+      PolicyFormOption.listOf(
           NOT_SET,
           "Not set",
           "agreement of all present",
@@ -39,7 +40,7 @@ final class PanelForm extends BuilderForm {
           "all members in favour",
           "All members must be in favour");
   private static final List<PolicyFormOption> FREQUENCIES =
-      Input.optionsOf(
+      PolicyFormOption.listOf(
           "", "When needed",
           "1 in month", "At least once a month",
           "1 in 2 months", "At least once every 2 months",
@@ -53,7 +54,7 @@ final class PanelForm extends BuilderForm {
           "every 8 weeks", "Every 8 weeks");
 
   private final String id;
-  private final Node panel;
+  private final PolicyNode panel;
   private final SourceInputs source;
   private final QuorumInputs quorum;
 
@@ -78,12 +79,12 @@ final class PanelForm extends BuilderForm {
   void fill(FormValues values) {
     values.put("name", panel.text("name"));
     for (String key : panel.get("seats").keys()) {
-      Node seat = panel.get("seats").get(key);
+      PolicyNode seat = panel.get("seats").get(key);
       RowKey row = Entries.row(LIST, key);
       List<String> from =
           Stream.concat(seat.texts("agency").stream(), seat.texts("held by").stream()).toList();
       values.put(row.field("name"), seat.text("name"));
-      values.put(row.field("from"), from.size() > 1 ? Input.KEEP : String.join("", from));
+      values.put(row.field("from"), from.size() > 1 ? FormField.KEEP : String.join("", from));
       values.put(row.field("places"), seat.text("places"));
       values.tick(
           row.field("deputy"),
@@ -102,25 +103,25 @@ final class PanelForm extends BuilderForm {
   }
 
   private String current(String setting, String key) {
-    if (panel.isMapping(setting)) {
-      return panel.get(setting).has(key) ? panel.get(setting).text(key) : Input.KEEP;
+    if (panel.get(setting).isMapping()) {
+      return panel.get(setting).has(key) ? panel.get(setting).text(key) : FormField.KEEP;
     }
     return panel.has(setting) ? panel.text(setting) : NOT_SET;
   }
 
   private String frequency() {
-    List<Object> all = panel.items("meetings");
+    List<PolicyNode> all = panel.items("meetings");
     if (all.isEmpty()) {
       return "";
     }
-    Node first = Node.of(all.get(0));
+    PolicyNode first = all.get(0);
     String value =
         first.has("every")
             ? "every " + first.text("every")
             : first.text("at least") + " in " + first.text("in each");
     return all.size() == 1 && FREQUENCIES.stream().anyMatch(option -> option.value().equals(value))
         ? value
-        : Input.KEEP;
+        : FormField.KEEP;
   }
 
   private List<RowKey> rows(Entries entries) {
@@ -131,18 +132,19 @@ final class PanelForm extends BuilderForm {
   List<InputGroup> groups(Entries entries) {
     List<InputGroup.Row> members = new ArrayList<>();
     List<PolicyFormOption> from =
-        Input.withFirst("", "Any organisation", options("", "agencies", "posts"));
+        PolicyFormOption.withFirst(
+            "", "Any organisation", policy.lexicon().options("agencies", "posts"));
     for (RowKey row : rows(entries)) {
-      List<Input> inputs =
+      List<FormField> inputs =
           new ArrayList<>(
               List.of(
-                  Input.text(row.field("name"), "Position"),
-                  Input.select(row.field("from"), "Organisation or role", from),
-                  Input.text(row.field("places"), "Places, if more than 1"),
-                  Input.check(row.field("deputy"), "Can send a deputy"),
-                  Input.check(row.field("adviser"), "Adviser: no vote, not in the quorum")));
+                  FormField.text(row.field("name"), "Position"),
+                  FormField.select(row.field("from"), "Organisation or role", from),
+                  FormField.text(row.field("places"), "Places, if more than 1"),
+                  FormField.check(row.field("deputy"), "Can send a deputy"),
+                  FormField.check(row.field("adviser"), "Adviser: no vote, not in the quorum")));
       if (!row.isNew()) {
-        inputs.add(Input.check(row.field("remove"), "Remove"));
+        inputs.add(FormField.check(row.field("remove"), "Remove"));
       }
       members.add(
           new InputGroup.Row(
@@ -152,9 +154,11 @@ final class PanelForm extends BuilderForm {
               row.isNew() ? "" : "bodies." + id + ".seats." + row.id()));
     }
     List<PolicyFormOption> roles =
-        Input.withFirst(NEW_ROLE, "A role that is not listed", options("", "posts"));
+        PolicyFormOption.withFirst(
+            NEW_ROLE, "A role that is not listed", policy.lexicon().options("posts"));
     return List.of(
-        InputGroup.of("about", "Name", List.of(Input.text("name", "Name of the panel or group"))),
+        InputGroup.of(
+            "about", "Name", List.of(FormField.text("name", "Name of the panel or group"))),
         new InputGroup(
             "members",
             "Members",
@@ -166,37 +170,45 @@ final class PanelForm extends BuilderForm {
             "chair",
             "Chair",
             List.of(
-                Input.select("chair", "Who chairs?", Input.withFirst(NOT_SET, "Not set", roles))
+                FormField.select(
+                        "chair",
+                        "Who chairs?",
+                        PolicyFormOption.withFirst(NOT_SET, "Not set", roles))
                     .withHint(
                         "A chair who is not listed as a member joins without a vote, and does not count towards the quorum."),
-                Input.text("chair-new", "Name of the chair’s role"),
-                Input.select(
-                    "vice", "Who chairs in their absence?", Input.withFirst("", "Not set", roles)),
-                Input.text("vice-new", "Name of the vice chair’s role"))),
+                FormField.text("chair-new", "Name of the chair’s role"),
+                FormField.select(
+                    "vice",
+                    "Who chairs in their absence?",
+                    PolicyFormOption.withFirst("", "Not set", roles)),
+                FormField.text("vice-new", "Name of the vice chair’s role"))),
         InputGroup.of("quorum", "Quorum", quorum.inputs()),
         InputGroup.of(
             "meetings",
             "Voting and meetings",
             List.of(
-                Input.select("voting", "How does it decide?", WAYS),
-                Input.select("frequency", "How often does it meet?", FREQUENCIES))),
+                FormField.select("voting", "How does it decide?", WAYS),
+                FormField.select("frequency", "How often does it meet?", FREQUENCIES))),
         source.group(id.isEmpty() ? "refuse" : ""));
   }
 
   @Override
-  String apply(Entries entries, PolicyDocument document) {
+  PolicyPath apply(Entries entries, PolicyDocument document) {
     String name =
         entries.name(
             "name", "Enter the name of the panel or group", PartyChoices.namesExcept(root, id));
-    String panelId = id.isEmpty() ? document.add("bodies", name, Node.empty()) : id;
-    Node changed = document.open("bodies").open(panelId).set("name", name);
+    String panelId =
+        id.isEmpty() ? document.add(PolicyPath.of("bodies"), name, PolicyNode.empty()) : id;
+    PolicyNode changed = document.root().open("bodies").open(panelId).set("name", name);
     if (id.isEmpty()) {
       source.defineMainRule(entries, document, changed, sentence(name), "refuse");
     } else {
       PolicyDocument.reword(changed, sentence(panel.text("name")), sentence(name));
     }
     applyMembers(entries, changed);
-    SETTINGS.stream().filter(key -> !changed.has(key)).forEach(key -> changed.set(key, NOT_SET));
+    KeyGroup.BODY_SETTINGS.keys().stream()
+        .filter(key -> !changed.has(key))
+        .forEach(key -> changed.set(key, NOT_SET));
     if (entries.changed("chair", "vice")) {
       applyChair(entries, document, changed);
     }
@@ -207,16 +219,16 @@ final class PanelForm extends BuilderForm {
     if (entries.changed("frequency")) {
       applyFrequency(entries, document, changed);
     }
-    return "bodies." + panelId;
+    return changed.path();
   }
 
-  private void applyMembers(Entries entries, Node changed) {
+  private void applyMembers(Entries entries, PolicyNode changed) {
     List<String> names = new ArrayList<>();
     Set<String> taken = new HashSet<>(panel.get("seats").keys());
     List<RowKey> rows = rows(entries);
     for (RowKey row : rows) {
       if (entries.ticked(row.field("remove"))) {
-        changed.get("seats").remove(List.of(row.id()));
+        changed.get("seats").remove(row.id());
       } else if (!entries.isBlank(row, "name", "from", "places")) {
         String from = entries.text(row.field("from"));
         boolean unnamed =
@@ -236,7 +248,7 @@ final class PanelForm extends BuilderForm {
     }
   }
 
-  private void applyMember(Entries entries, RowKey row, Node seat) {
+  private void applyMember(Entries entries, RowKey row, PolicyNode seat) {
     if (entries.changed(row.field("from"))) {
       String from = entries.text(row.field("from"));
       boolean role = root.get("posts").has(from);
@@ -263,14 +275,14 @@ final class PanelForm extends BuilderForm {
    *
    * @param sentence writes the rule from the entries
    */
-  static Node setting(
+  static PolicyNode setting(
       SourceInputs source,
       Entries entries,
       PolicyDocument document,
-      Node panel,
+      PolicyNode panel,
       String key,
       Function<Entries, String> sentence) {
-    Node setting = panel.open(key);
+    PolicyNode setting = panel.open(key);
     if (setting.has("rule")) {
       PolicyDocument.reword(setting, sentence.apply(entries.initial()), sentence.apply(entries));
     } else {
@@ -284,7 +296,7 @@ final class PanelForm extends BuilderForm {
     return setting;
   }
 
-  private void applyChair(Entries entries, PolicyDocument document, Node changed) {
+  private void applyChair(Entries entries, PolicyDocument document, PolicyNode changed) {
     if (entries.required("chair", "Select who chairs").equals(NOT_SET)) {
       if (entries.changed("vice") && !entries.text("vice").isEmpty()) {
         entries.reject(
@@ -293,19 +305,9 @@ final class PanelForm extends BuilderForm {
       changed.set("chair", NOT_SET);
       return;
     }
-    Node chair = setting(source, entries, document, changed, "chair", this::chairSentence);
-    if (!entries.is("chair", Input.KEEP)) {
-      chair.remove(
-          List.of(
-              "one of",
-              "for",
-              "since",
-              "ends",
-              "rotates",
-              "every",
-              "interest passes it on",
-              "by case",
-              "otherwise"));
+    PolicyNode chair = setting(source, entries, document, changed, "chair", this::chairSentence);
+    if (!entries.is("chair", FormField.KEEP)) {
+      chair.remove(KeyGroup.CHAIR_SELECTION.keys());
       chair.set("post", role(entries, document, "chair"));
     }
     chair.set("vice", role(entries, document, "vice"));
@@ -314,8 +316,8 @@ final class PanelForm extends BuilderForm {
   }
 
   /** Only members are invited to meetings, so a chair who is not one joins without a vote. */
-  private static void addSeatIfMissing(Node changed, String post, String name) {
-    Node seats = changed.get("seats");
+  private static void addSeatIfMissing(PolicyNode changed, String post, String name) {
+    PolicyNode seats = changed.get("seats");
     if (!post.isEmpty()
         && seats.keys().stream().noneMatch(key -> seats.get(key).texts("held by").contains(post))) {
       boolean taken =
@@ -341,17 +343,17 @@ final class PanelForm extends BuilderForm {
     String role =
         entries.is("chair", NEW_ROLE)
             ? entries.text("chair-new")
-            : label(options("", "posts"), entries.text("chair"));
+            : label(policy.lexicon().options("posts"), entries.text("chair"));
     return "The " + role + " chairs the " + entries.text("name") + ".";
   }
 
-  private void applyVoting(Entries entries, PolicyDocument document, Node changed) {
+  private void applyVoting(Entries entries, PolicyDocument document, PolicyNode changed) {
     String way = entries.required("voting", "Select how it decides");
     if (way.equals(NOT_SET)) {
       changed.set("decides by", NOT_SET);
       return;
     }
-    Node voting =
+    PolicyNode voting =
         setting(
             source,
             entries,
@@ -364,23 +366,23 @@ final class PanelForm extends BuilderForm {
                     + " decides: "
                     + Sentence.uncapitalise(label(WAYS, from.text("voting")))
                     + ".");
-    voting.remove(List.of("hurdles", "weights", "share is", "casting vote"));
+    voting.remove(KeyGroup.VOTING_DETAILS.keys());
     voting.set("way", way.equals(CASTING) ? "majority of those voting" : way);
     if (way.equals(CASTING)) {
       voting.open("casting vote").set("by", "a second vote");
     }
   }
 
-  private void applyFrequency(Entries entries, PolicyDocument document, Node changed) {
+  private void applyFrequency(Entries entries, PolicyDocument document, PolicyNode changed) {
     String frequency = entries.text("frequency");
     if (frequency.isEmpty()) {
-      changed.remove(List.of("meetings"));
+      changed.remove("meetings");
       return;
     }
     changed.items("meetings").stream()
         .findFirst()
         .ifPresent(first -> changed.set("meetings", first));
-    Node meetings =
+    PolicyNode meetings =
         setting(
             source,
             entries,
@@ -393,19 +395,7 @@ final class PanelForm extends BuilderForm {
                     + " meets "
                     + Sentence.uncapitalise(label(FREQUENCIES, from.text("frequency")))
                     + ".");
-    meetings.remove(
-        List.of(
-            "within",
-            "after",
-            "every",
-            "from the last time",
-            "while live",
-            "in",
-            "at least",
-            "usually in",
-            "in any",
-            "in each",
-            "beginning in"));
+    meetings.remove(KeyGroup.MEETING_FREQUENCY.keys());
     if (frequency.startsWith("every ")) {
       meetings.set("every", frequency.substring("every ".length()));
     } else {

@@ -3,9 +3,12 @@ package org.candour.config.builder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** Adds or changes a step: its name, owner, place in the pathway, deadline and options. */
@@ -22,15 +25,15 @@ public final class PathwayStepForm extends BuilderForm {
   private static final String WHO = "who";
   private static final String NEW_WHO = "who-new";
 
-  private final String stepsPath;
+  private final PolicyPath stepsPath;
   private final String id;
-  private final Node step;
+  private final PolicyNode step;
   private final StepOrder order;
   private final SourceInputs source;
   private final DeadlineInputs deadline;
   private final OptionInputs decisionOptions;
 
-  PathwayStepForm(EditablePolicy policy, String stepsPath, String id) {
+  PathwayStepForm(EditablePolicy policy, PolicyPath stepsPath, String id) {
     super(policy);
     this.stepsPath = stepsPath;
     this.id = id;
@@ -39,7 +42,7 @@ public final class PathwayStepForm extends BuilderForm {
     this.source = new SourceInputs(policy);
     this.deadline = new DeadlineInputs(policy, root, stepsPath, id);
     this.decisionOptions =
-        new OptionInputs(step.get("options"), order.stepsExcept(id), stepsPath + "." + id);
+        new OptionInputs(step.get("options"), order.stepsExcept(id), stepsPath.child(id));
   }
 
   @Override
@@ -48,7 +51,7 @@ public final class PathwayStepForm extends BuilderForm {
   }
 
   private boolean inReview() {
-    return stepsPath.startsWith("reviews.");
+    return stepsPath.isWithin("reviews");
   }
 
   private String currentKind() {
@@ -96,7 +99,7 @@ public final class PathwayStepForm extends BuilderForm {
       groups.add(
           decisionOptions.group(
               entries,
-              Input.select(
+              FormField.select(
                   "escalation",
                   "Where does a disagreement go?",
                   options(stepsPath, "not set", "ladders"))));
@@ -121,7 +124,7 @@ public final class PathwayStepForm extends BuilderForm {
               "notice",
               "Notifications",
               List.of(
-                  Input.of(
+                  FormField.of(
                       Widget.BOXES,
                       "tells",
                       "Who does this task notify? (optional)",
@@ -135,45 +138,46 @@ public final class PathwayStepForm extends BuilderForm {
     return (id.isEmpty() && inReview()) || currentKind().equals(kind);
   }
 
-  private List<Input> about() {
-    List<Input> inputs = new ArrayList<>();
+  private List<FormField> about() {
+    List<FormField> inputs = new ArrayList<>();
     inputs.add(
-        Input.text("name", "Name of the step").withHint("For example, Send the meeting pack"));
+        FormField.text("name", "Name of the step").withHint("For example, Send the meeting pack"));
     if (step.has("task")) {
-      inputs.add(Input.text("formal-name", "Name in rules and explanations"));
+      inputs.add(FormField.text("formal-name", "Name in rules and explanations"));
     }
     if (id.isEmpty() && inReview()) {
       inputs.add(
-          Input.of(
+          FormField.of(
               Widget.RADIOS,
               "kind",
               "Type of step",
-              Input.optionsOf(
+              PolicyFormOption.listOf(
                   TASK, "A task, notice or agency return",
                   DECISION, "A decision between options",
                   APPROVAL, "Approval of an earlier decision")));
     }
     inputs.add(
-        Input.select(
+        FormField.select(
             WHO,
             "Who is responsible?",
-            Input.withFirst(NEW_WHO, "Someone who is not listed", owners())));
-    inputs.add(Input.text(NEW_WHO, "Name of the role, panel or organisation"));
-    inputs.add(Input.select("who-type", "What is it?", PartyChoices.TYPES));
+            PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", owners())));
+    inputs.add(FormField.text(NEW_WHO, "Name of the role, panel or organisation"));
+    inputs.add(FormField.select("who-type", "What is it?", PartyChoices.TYPES));
     return inputs;
   }
 
-  private List<Input> orderInputs() {
-    List<Input> inputs = new ArrayList<>();
+  private List<FormField> orderInputs() {
+    List<FormField> inputs = new ArrayList<>();
     inputs.add(
-        Input.of(Widget.BOXES, AFTER, "Which steps must be completed first?", order.linksFor(id))
+        FormField.of(
+                Widget.BOXES, AFTER, "Which steps must be completed first?", order.linksFor(id))
             .withHint(
                 step.has(StepOrder.AFTER_ONE_OF)
                     ? "It also waits for one of several steps, which you can change under “All settings”."
                     : "If you select none, it starts as soon as the case is referred."));
     if (id.isEmpty() && !order.steps().keys().isEmpty()) {
       inputs.add(
-          Input.of(
+          FormField.of(
                   Widget.BOXES,
                   BEFORE,
                   "Which steps must wait for this one?",
@@ -183,17 +187,17 @@ public final class PathwayStepForm extends BuilderForm {
     return inputs;
   }
 
-  private List<Input> approvalInputs() {
+  private List<FormField> approvalInputs() {
     List<PolicyFormOption> decisions =
         order.stepsExcept(id).stream()
             .filter(other -> order.steps().get(other.value()).has(DECISION))
             .toList();
     return List.of(
-        Input.select("on", "Which decision is approved or sent back?", decisions),
-        Input.select(
+        FormField.select("on", "Which decision is approved or sent back?", decisions),
+        FormField.select(
             "silence",
             "What happens if there is no response by the deadline?",
-            Input.optionsOf(
+            PolicyFormOption.listOf(
                 "waits",
                 "The review waits",
                 "agrees",
@@ -205,15 +209,15 @@ public final class PathwayStepForm extends BuilderForm {
   }
 
   @Override
-  String apply(Entries entries, PolicyDocument document) {
+  PolicyPath apply(Entries entries, PolicyDocument document) {
     String kind = kind(entries);
     String name =
         entries.name(
             "name",
             "Enter the name of the step",
             order.stepsExcept(id).stream().map(PolicyFormOption::label).toList());
-    String stepId = id.isEmpty() ? document.add(stepsPath, name, Node.empty()) : id;
-    Node changed = document.open(stepsPath).open(stepId);
+    String stepId = id.isEmpty() ? document.add(stepsPath, name, PolicyNode.empty()) : id;
+    PolicyNode changed = document.open(stepsPath).open(stepId);
     if (entries.changed("name")) {
       changed.set(step.has("task") ? "task" : kind, name);
     }
@@ -245,13 +249,13 @@ public final class PathwayStepForm extends BuilderForm {
           AFTER,
           "These steps would wait for each other, so none could start. To repeat a step, give a decision an option that goes back to it");
     }
-    return stepsPath + "." + stepId;
+    return stepsPath.child(stepId);
   }
 
   private String sentence(Entries entries) {
-    String who =
+    String owner =
         entries.is(WHO, NEW_WHO) ? entries.text(NEW_WHO) : label(owners(), entries.text(WHO));
-    return "Responsibility for “" + entries.text("name") + "”: " + Sentence.withFullStop(who);
+    return "Responsibility for “" + entries.text("name") + "”: " + Sentence.withFullStop(owner);
   }
 
   private String owner(Entries entries, PolicyDocument document) {
@@ -263,7 +267,7 @@ public final class PathwayStepForm extends BuilderForm {
 
   private void applyOrder(Entries entries, PolicyDocument document, String stepId) {
     StepOrder changed = new StepOrder(document.open(stepsPath));
-    Node own = changed.steps().get(stepId);
+    PolicyNode own = changed.steps().get(stepId);
     if (entries.changed(AFTER)) {
       StepOrder.setLinks(own, StepOrder.AFTER, entries.all(AFTER));
     }
@@ -273,8 +277,7 @@ public final class PathwayStepForm extends BuilderForm {
       later.forEach(other -> changed.insertBefore(other, stepId));
       later.stream()
           .findFirst()
-          .ifPresent(
-              first -> document.placeAbove(stepsPath + "." + stepId, stepsPath + "." + first));
+          .ifPresent(first -> document.placeAbove(stepsPath.child(stepId), stepsPath.child(first)));
       boolean laterStays =
           later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));
       if (!kind(entries).equals(APPROVAL)
@@ -284,11 +287,11 @@ public final class PathwayStepForm extends BuilderForm {
     }
   }
 
-  private void applyTask(Entries entries, Node changed) {
+  private void applyTask(Entries entries, PolicyNode changed) {
     if (entries.changed("tells")) {
       changed.set("tells", entries.all("tells"));
       if (!changed.has("tells")) {
-        changed.remove(List.of("notice says"));
+        changed.remove("notice says");
       }
     }
     if (id.isEmpty() && entries.text(WHO).matches("(each|every) .*")) {
@@ -299,7 +302,7 @@ public final class PathwayStepForm extends BuilderForm {
     }
   }
 
-  private void applyApproval(Entries entries, Node changed) {
+  private void applyApproval(Entries entries, PolicyNode changed) {
     String decision = entries.required("on", "Select the decision that is approved");
     changed.set("on", decision);
     changed.set(

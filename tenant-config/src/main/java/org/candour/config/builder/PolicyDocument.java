@@ -14,45 +14,46 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.IdNamespaces;
 import org.candour.config.form.PolicyIdGenerator;
 import org.candour.config.form.RuleDefaults;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * A working copy of a policy, which turns the changes made to it into minimal edits of the text.
  */
 final class PolicyDocument {
-  static final List<String> RULE_KEYS =
-      List.of("rule", "says", "cites", "level", "assumed", "set aside by");
 
   private final EditablePolicy original;
-  private final Node root;
+  private final PolicyNode root;
   private final Set<String> newIds = new HashSet<>();
   private final List<String> ruleIds;
   private final Map<String, String> placements = new LinkedHashMap<>();
 
   PolicyDocument(EditablePolicy original) {
     this.original = original;
-    this.root = Node.copyOf(original.lexicon().root());
+    this.root = original.root().copy();
     this.ruleIds = new ArrayList<>(original.rules());
   }
 
-  Node root() {
+  PolicyNode root() {
     return root;
   }
 
   /** Returns the mapping at a path, adding it if necessary. */
-  Node open(String path) {
-    Node node = root;
-    for (String key : path.split("\\.", -1)) {
+  PolicyNode open(PolicyPath path) {
+    PolicyNode node = root;
+    for (String key : path.segments()) {
       node = node.open(key);
     }
     return node;
   }
 
   /** Adds a named entry to a collection and returns its generated id. */
-  String add(String collection, String name, Object value) {
+  String add(PolicyPath collection, String name, Object value) {
     Set<String> taken = new HashSet<>(IdNamespaces.taken(original, collection));
     taken.addAll(newIds);
     taken.add("referral");
-    if (collection.endsWith(".asks")) { // Deadlines and reports name a question without its step.
+    if (collection.endsWith("asks")) { // Deadlines and reports name a question without its step.
       root.descendants().forEach(node -> taken.addAll(node.get("asks").keys()));
     }
     String id = PolicyIdGenerator.of(name, taken);
@@ -62,28 +63,28 @@ final class PolicyDocument {
   }
 
   /** Defines a new rule of the partnership's own in a section. */
-  void defineRule(Node section, String message, String cites, String level) {
+  void defineRule(PolicyNode section, String message, String cites, String level) {
     String id = PolicyIdGenerator.rule(RuleDefaults.OWN_SERIES, ruleIds);
     ruleIds.add(id);
     section.set("rule", id).set("says", message).set("cites", cites).set("level", level);
   }
 
   /** Updates a rule's wording if it is still the one that the editor proposed. */
-  static void reword(Node section, String proposedBefore, String proposedNow) {
+  static void reword(PolicyNode section, String proposedBefore, String proposedNow) {
     if (section.text("says").equals(proposedBefore)) {
       section.set("says", proposedNow);
     }
   }
 
   /** Writes a new entry above a sibling, because cases list steps in document order. */
-  void placeAbove(String path, String sibling) {
-    placements.put(path, sibling);
+  void placeAbove(PolicyPath path, PolicyPath sibling) {
+    placements.put(path.text(), sibling.text());
   }
 
   /** Returns the text of the policy with the changes. */
   String text() {
     keepRulesInUse();
-    List<YamlEdit> edits = YamlEdits.between("", original.lexicon().root(), root.entries());
+    List<YamlEdit> edits = YamlEdits.between(original.root(), root);
     String text = BatchEditor.apply(original.layout(), edits);
     for (Map.Entry<String, String> placement : placements.entrySet()) {
       text = YamlEdits.moveAbove(text, placement.getKey(), placement.getValue());
@@ -102,11 +103,10 @@ final class PolicyDocument {
     root.descendants()
         .filter(node -> node.has("says"))
         .forEach(node -> missing.remove(node.text("rule")));
-    List<Object> rules = new ArrayList<>(root.items("rules"));
-    for (Node section : Node.copyOf(original.lexicon().root()).descendants().toList()) {
+    List<PolicyNode> rules = new ArrayList<>(root.items("rules"));
+    for (PolicyNode section : original.root().descendants().toList()) {
       if (section.has("says") && missing.remove(section.text("rule"))) {
-        section.entries().keySet().retainAll(RULE_KEYS);
-        rules.add(section.entries());
+        rules.add(section.only(KeyGroup.RULE_DEFINITION.keys()));
         root.set("rules", rules);
       }
     }

@@ -2,18 +2,21 @@ package org.candour.config.builder;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.candour.config.builder.Entries.RowKey;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyIdGenerator;
 import org.candour.config.form.RuleDefaults;
+import org.candour.config.form.SectionNames;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /** Builds the form of a referral or step: its questions, their order and which are required. */
 final class QuestionsForm extends BuilderForm {
@@ -21,24 +24,13 @@ final class QuestionsForm extends BuilderForm {
   private static final String DETAIL = "detail";
   private static final String CHOICE = "one of";
   private static final String GROUP = "repeats";
-  private static final List<String> TYPE_KEYS =
-      List.of(
-          "takes",
-          CHOICE,
-          GROUP,
-          "up to",
-          "or none",
-          "more than yes or no",
-          "columns",
-          "prefill",
-          "must be");
 
-  private final String path;
-  private final Node form;
-  private final Node askedQuestions;
+  private final PolicyPath path;
+  private final PolicyNode form;
+  private final PolicyNode askedQuestions;
 
   /** Creates the builder for the referral or step at a path. */
-  QuestionsForm(EditablePolicy policy, String path) {
+  QuestionsForm(EditablePolicy policy, PolicyPath path) {
     super(policy);
     this.path = path;
     this.form = root.at(path);
@@ -47,17 +39,21 @@ final class QuestionsForm extends BuilderForm {
 
   /** Makes a question required, which in the policy means giving it a rule. */
   static void require(
-      EditablePolicy policy, Entries entries, PolicyDocument document, Node question, String name) {
+      EditablePolicy policy,
+      Entries entries,
+      PolicyDocument document,
+      PolicyNode question,
+      String name) {
     new SourceInputs(policy)
         .defineRule(entries, document, question, RuleDefaults.mustAnswer(name), "refuse");
   }
 
   private boolean isReferral() {
-    return path.matches("reviews\\.[^.]+\\.referral");
+    return path.isReviewKey("referral");
   }
 
   private boolean asksForDetails() {
-    return isReferral() && !root.at(EditablePolicy.parentPath(path)).text("matter").equals("yes");
+    return isReferral() && !root.at(path.parent()).text("matter").equals("yes");
   }
 
   /** Returns the ids of the case details that the referral asks for, in the order it shows them. */
@@ -77,10 +73,7 @@ final class QuestionsForm extends BuilderForm {
   public String title() {
     return isReferral()
         ? "Referral form"
-        : "Form for “"
-            + new StepOrder(root.at(EditablePolicy.parentPath(path)))
-                .name(EditablePolicy.lastSegment(path))
-            + "”";
+        : "Form for “" + new StepOrder(root.at(path.parent())).name(path.key()) + "”";
   }
 
   @Override
@@ -92,24 +85,27 @@ final class QuestionsForm extends BuilderForm {
                     Entries.row(DETAIL, id).field("required"), askedQuestions.get(id).has("rule")));
     values.tick("details-required", true);
     for (String id : questions()) {
-      Node question = askedQuestions.get(id);
-      Node answers = question.get(CHOICE);
+      PolicyNode question = askedQuestions.get(id);
+      PolicyNode answers = question.get(CHOICE);
       RowKey row = Entries.row(LIST, id);
       values.put(row.field("name"), question.text("name"));
       values.put(row.field("hint"), question.text("hint"));
-      values.put(
-          row.field("type"),
-          question.has(CHOICE)
-              ? CHOICE
-              : question.has(GROUP) ? Input.KEEP : question.text("takes"));
-      values.put(row.field("answers"), String.join("\n", answers.namesExcept("")));
+      values.put(row.field("type"), typeOf(question));
+      values.put(row.field("answers"), String.join("\n", SectionNames.namesExcept(answers, "")));
       values.tick(row.field("required"), question.has("rule"));
     }
   }
 
+  private static String typeOf(PolicyNode question) {
+    if (question.has(CHOICE)) {
+      return CHOICE;
+    }
+    return question.has(GROUP) ? FormField.KEEP : question.text("takes");
+  }
+
   private List<PolicyFormOption> types() {
     List<PolicyFormOption> types =
-        Input.optionsOf(
+        PolicyFormOption.listOf(
             "text",
             "Text",
             "short text",
@@ -131,7 +127,7 @@ final class QuestionsForm extends BuilderForm {
             "web address",
             "Web address");
     if (!isReferral()) {
-      types.addAll(Input.optionsOf("document", "Document", "chronology", "Chronology"));
+      types.addAll(PolicyFormOption.listOf("document", "Document", "chronology", "Chronology"));
     }
     return types;
   }
@@ -149,19 +145,19 @@ final class QuestionsForm extends BuilderForm {
     List<InputGroup.Row> rows = new ArrayList<>();
     for (RowKey row : rows(entries)) {
       String title = "Question " + (rows.size() + 1);
-      List<Input> inputs = new ArrayList<>();
+      List<FormField> inputs = new ArrayList<>();
       if (isDetail(row.id())) {
-        title += ": " + root.get("facts").nameOf(row.id());
+        title += ": " + SectionNames.nameOf(root.get("facts"), row.id());
       } else {
-        inputs.add(Input.text(row.field("name"), "Question"));
-        inputs.add(Input.select(row.field("type"), "Type of answer", types()));
-        inputs.add(Input.text(row.field("hint"), "Hint (optional)"));
+        inputs.add(FormField.text(row.field("name"), "Question"));
+        inputs.add(FormField.select(row.field("type"), "Type of answer", types()));
+        inputs.add(FormField.text(row.field("hint"), "Hint (optional)"));
         inputs.add(
-            Input.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
+            FormField.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
       }
-      inputs.add(Input.check(row.field("required"), "Must be answered"));
+      inputs.add(FormField.check(row.field("required"), "Must be answered"));
       if (!row.isNew()) {
-        inputs.add(Input.check(row.field("remove"), "Remove"));
+        inputs.add(FormField.check(row.field("remove"), "Remove"));
       }
       rows.add(
           new InputGroup.Row(
@@ -178,10 +174,10 @@ final class QuestionsForm extends BuilderForm {
       RowKey row = Entries.row(DETAIL, id);
       rows.add(
           new InputGroup.Row(
-              root.get("facts").nameOf(id),
+              SectionNames.nameOf(root.get("facts"), id),
               List.of(
-                  Input.check(row.field("required"), "Must be answered"),
-                  Input.check(row.field("remove"), "Remove")),
+                  FormField.check(row.field("required"), "Must be answered"),
+                  FormField.check(row.field("remove"), "Remove")),
               "",
               ""));
     }
@@ -198,53 +194,55 @@ final class QuestionsForm extends BuilderForm {
         others.isEmpty()
             ? List.of()
             : List.of(
-                Input.of(Widget.BOXES, "details", "Ask for more case details", others),
-                Input.check("details-required", "The details that I am adding must be answered")));
+                FormField.of(Widget.BOXES, "details", "Ask for more case details", others),
+                FormField.check(
+                    "details-required", "The details that I am adding must be answered")));
   }
 
   @Override
-  String apply(Entries entries, PolicyDocument document) {
-    Node changed = document.open(path);
+  PolicyPath apply(Entries entries, PolicyDocument document) {
+    PolicyNode changed = document.open(path);
     if (asksForDetails()) {
       applyDetails(entries, document, changed);
     }
     List<String> names = new ArrayList<>();
     for (RowKey row : rows(entries)) {
       if (entries.ticked(row.field("remove"))) {
-        changed.get("asks").remove(List.of(row.id()));
+        changed.get("asks").remove(row.id());
       } else if (isDetail(row.id())) {
         applyRequired(
             entries,
             document,
             row,
             changed.open("asks").open(row.id()),
-            root.get("facts").nameOf(row.id()));
+            SectionNames.nameOf(root.get("facts"), row.id()));
       } else if (!entries.isBlank(row, "name", "hint", "answers")) {
         String name = entries.name(row.field("name"), "Enter the question", names);
         names.add(name);
-        String id = row.isNew() ? document.add(path + ".asks", name, Node.empty()) : row.id();
+        String id =
+            row.isNew() ? document.add(path.child("asks"), name, PolicyNode.empty()) : row.id();
         applyQuestion(entries, document, row, changed.open("asks").open(id));
       }
     }
     move(entries, changed.get("asks"));
     if (changed.get("asks").keys().isEmpty()) {
-      changed.remove(List.of("asks"));
+      changed.remove("asks");
     }
-    return path + ".asks";
+    return path.child("asks");
   }
 
-  private void applyDetails(Entries entries, PolicyDocument document, Node changed) {
+  private void applyDetails(Entries entries, PolicyDocument document, PolicyNode changed) {
     List<String> facts = new ArrayList<>(form.texts("facts"));
     for (String id : details()) {
       RowKey row = Entries.row(DETAIL, id);
       if (entries.ticked(row.field("remove"))) {
         facts.remove(id);
-        changed.get("asks").remove(List.of(id));
+        changed.get("asks").remove(id);
       } else if (entries.changed(row.field("required"))) {
-        Node question = changed.open("asks").open(id);
-        applyRequired(entries, document, row, question, root.get("facts").nameOf(id));
+        PolicyNode question = changed.open("asks").open(id);
+        applyRequired(entries, document, row, question, SectionNames.nameOf(root.get("facts"), id));
         if (question.keys().isEmpty()) {
-          changed.get("asks").remove(List.of(id));
+          changed.get("asks").remove(id);
         }
       }
     }
@@ -252,7 +250,11 @@ final class QuestionsForm extends BuilderForm {
       facts.add(id);
       if (entries.ticked("details-required")) {
         require(
-            policy, entries, document, changed.open("asks").open(id), root.get("facts").nameOf(id));
+            policy,
+            entries,
+            document,
+            changed.open("asks").open(id),
+            SectionNames.nameOf(root.get("facts"), id));
       }
     }
     if (!facts.equals(form.texts("facts"))) {
@@ -260,7 +262,8 @@ final class QuestionsForm extends BuilderForm {
     }
   }
 
-  private void applyQuestion(Entries entries, PolicyDocument document, RowKey row, Node question) {
+  private void applyQuestion(
+      Entries entries, PolicyDocument document, RowKey row, PolicyNode question) {
     String name = entries.text(row.field("name"));
     if (entries.changed(row.field("name"))) {
       PolicyDocument.reword(
@@ -275,7 +278,7 @@ final class QuestionsForm extends BuilderForm {
       type = entries.lines(row.field("answers")).isEmpty() ? "text" : CHOICE;
     }
     if (row.isNew() || entries.changed(row.field("type"))) {
-      question.remove(TYPE_KEYS);
+      question.remove(KeyGroup.ANSWER_TYPE.keys());
       if (type.isEmpty()) {
         entries.reject(row.field("type"), "Select the type of answer");
       }
@@ -288,21 +291,24 @@ final class QuestionsForm extends BuilderForm {
   }
 
   /** An answer keeps its id if its wording is unchanged or it is reworded in the same position. */
-  private static Node answers(Entries entries, String field, Node before) {
+  private static PolicyNode answers(Entries entries, String field, PolicyNode before) {
     List<String> lines = entries.lines(field);
     if (lines.size() < 2) {
       entries.reject(field, "Enter at least 2 possible answers, one on each line");
     }
     List<String> oldIds = before.keys();
-    List<String> oldLines = before.namesExcept("");
+    List<String> oldLines = SectionNames.namesExcept(before, "");
     Set<String> taken = new HashSet<>(oldIds);
-    Node answers = Node.empty();
+    PolicyNode answers = PolicyNode.empty();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       NameValidator.problem(line, lines.subList(0, i))
           .ifPresent(problem -> entries.reject(field, problem));
       boolean reworded = lines.size() == oldLines.size() && !lines.contains(oldLines.get(i));
-      int old = oldLines.contains(line) ? oldLines.indexOf(line) : reworded ? i : -1;
+      int old = oldLines.indexOf(line);
+      if (old < 0 && reworded) {
+        old = i;
+      }
       String id = old < 0 ? PolicyIdGenerator.of(line, taken) : oldIds.get(old);
       taken.add(id);
       answers.set(id, line);
@@ -311,19 +317,18 @@ final class QuestionsForm extends BuilderForm {
   }
 
   private void applyRequired(
-      Entries entries, PolicyDocument document, RowKey row, Node question, String name) {
+      Entries entries, PolicyDocument document, RowKey row, PolicyNode question, String name) {
     if (!entries.changed(row.field("required"))) {
       return;
     }
     if (entries.ticked(row.field("required"))) {
       require(policy, entries, document, question, name);
     } else {
-      question.remove(PolicyDocument.RULE_KEYS);
-      question.remove(List.of("also carries", "must be", "unless answered", "newly required"));
+      question.remove(KeyGroup.REQUIRED_QUESTION.keys());
     }
   }
 
-  private void move(Entries entries, Node changed) {
+  private void move(Entries entries, PolicyNode changed) {
     boolean up = !entries.text(MOVE_UP).isEmpty();
     List<String> order = new ArrayList<>(changed.keys());
     List<String> movable =
@@ -334,9 +339,9 @@ final class QuestionsForm extends BuilderForm {
     int to = from + (up ? -1 : 1);
     if (from >= 0 && to >= 0 && to < movable.size()) {
       Collections.swap(order, order.indexOf(movable.get(from)), order.indexOf(movable.get(to)));
-      Map<String, Object> before = new HashMap<>(changed.entries());
-      changed.entries().clear();
-      order.forEach(id -> changed.entries().put(id, before.getOrDefault(id, Map.of())));
+      PolicyNode before = changed.copy();
+      changed.remove(order);
+      order.forEach(id -> changed.put(id, before.get(id)));
     }
   }
 }

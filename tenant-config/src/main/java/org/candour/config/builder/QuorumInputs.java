@@ -2,16 +2,18 @@ package org.candour.config.builder;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.config.builder.Input.Widget;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.rule.Sentence;
 
 /** A panel's quorum, on the panel's form. */
-record QuorumInputs(EditablePolicy policy, Node root, Node panel) {
+record QuorumInputs(EditablePolicy policy, PolicyNode root, PolicyNode panel) {
   private static final String TYPE = "quorum";
   private static final String RECOMMENDED = "recommended quorum";
   private static final String EACH_OF = "each of";
@@ -21,25 +23,12 @@ record QuorumInputs(EditablePolicy policy, Node root, Node panel) {
   private static final List<String> PARTNERS =
       List.of("local-authority", "health-partner", "police");
 
-  private static final List<String> REQUIREMENTS =
-      List.of(
-          EACH_OF,
-          "all of",
-          AT_LEAST,
-          "more than",
-          "of",
-          "of seats",
-          "of other seats",
-          "of whom at most",
-          "in seats",
-          "share is");
-
   private boolean hasPartners() {
     return PARTNERS.stream().allMatch(root.get("tags")::has);
   }
 
   private List<PolicyFormOption> parties() {
-    return policy.lexicon().options(List.of("tags", "agencies", "posts"), "", Map.of());
+    return policy.lexicon().options("tags", "agencies", "posts");
   }
 
   void fill(FormValues values) {
@@ -48,10 +37,13 @@ record QuorumInputs(EditablePolicy policy, Node root, Node panel) {
   }
 
   private String fillType(FormValues values) {
-    Node quorum = panel.get(TYPE);
-    Set<String> keys = REQUIREMENTS.stream().filter(quorum::has).collect(Collectors.toSet());
+    PolicyNode quorum = panel.get(TYPE);
+    Set<String> keys =
+        KeyGroup.QUORUM_REQUIREMENTS.keys().stream()
+            .filter(quorum::has)
+            .collect(Collectors.toSet());
     boolean counted = quorum.text(AT_LEAST).matches("\\d+");
-    if (!panel.isMapping(TYPE)) {
+    if (!panel.get(TYPE).isMapping()) {
       return panel.get(RECOMMENDED).text("adopted").equals("yes")
           ? "recommended"
           : PanelForm.NOT_SET;
@@ -75,48 +67,48 @@ record QuorumInputs(EditablePolicy policy, Node root, Node panel) {
       values.put("quorum-total", quorum.text(AT_LEAST));
       return "each";
     }
-    return Input.KEEP;
+    return FormField.KEEP;
   }
 
-  List<Input> inputs() {
-    List<Input.Choice> types = new ArrayList<>();
-    if (fillType(new FormValues()).equals(Input.KEEP)) {
-      types.add(Input.choice(Input.KEEP, "Keep the current quorum"));
+  List<FormField> inputs() {
+    List<FormField.Branch> types = new ArrayList<>();
+    if (fillType(new FormValues()).equals(FormField.KEEP)) {
+      types.add(FormField.branch(FormField.KEEP, "Keep the current quorum"));
     }
     if (panel.has(RECOMMENDED)) {
-      types.add(Input.choice("recommended", "The recommended quorum"));
+      types.add(FormField.branch("recommended", "The recommended quorum"));
     }
     if (hasPartners()) {
-      types.add(Input.choice("partners", "All three safeguarding partners"));
+      types.add(FormField.branch("partners", "All three safeguarding partners"));
     }
     types.add(
-        Input.choice(
+        FormField.branch(
             "count",
             "At least a set number of members",
-            Input.text("quorum-count", "How many members?")));
-    types.add(Input.choice("majority", "More than half of the members"));
+            FormField.text("quorum-count", "How many members?")));
+    types.add(FormField.branch("majority", "More than half of the members"));
     types.add(
-        Input.choice(
+        FormField.branch(
             "agencies",
             "Members from a set number of organisations",
-            Input.text("quorum-agencies", "How many organisations?")));
+            FormField.text("quorum-agencies", "How many organisations?")));
     types.add(
-        Input.choice(
+        FormField.branch(
             "each",
             "Something else: particular organisations or roles",
-            Input.of(
+            FormField.of(
                 Widget.BOXES, "quorum-each", "At least one member from each of these", parties()),
-            Input.text("quorum-total", "Minimum number of members in all (optional)")));
-    types.add(Input.choice(PanelForm.NOT_SET, "Not set"));
+            FormField.text("quorum-total", "Minimum number of members in all (optional)")));
+    types.add(FormField.branch(PanelForm.NOT_SET, "Not set"));
     return List.of(
-        Input.oneOf(TYPE, "Who must be present for a decision?", types),
-        Input.select(
+        FormField.oneOf(TYPE, "Who must be present for a decision?", types),
+        FormField.select(
             "online",
             "Do members who attend online count?",
-            Input.optionsOf("", "Not set", "counts", "Yes", "does not count", "No")));
+            PolicyFormOption.listOf("", "Not set", "counts", "Yes", "does not count", "No")));
   }
 
-  void apply(Entries entries, PolicyDocument document, Node changed) {
+  void apply(Entries entries, PolicyDocument document, PolicyNode changed) {
     boolean adopt = entries.ticked(BuilderForm.ADOPT) && panel.has(RECOMMENDED);
     String type = adopt ? "recommended" : entries.required(TYPE, "Select a quorum, or “Not set”");
     boolean redefined =
@@ -140,17 +132,17 @@ record QuorumInputs(EditablePolicy policy, Node root, Node panel) {
       }
       return;
     }
-    Node quorum =
+    PolicyNode quorum =
         PanelForm.setting(
             new SourceInputs(policy), entries, document, changed, TYPE, this::sentence);
-    if (redefined && !type.equals(Input.KEEP)) {
-      quorum.remove(REQUIREMENTS);
+    if (redefined && !type.equals(FormField.KEEP)) {
+      quorum.remove(KeyGroup.QUORUM_REQUIREMENTS.keys());
       applyType(type, entries, quorum);
     }
     quorum.set("online", entries.text("online"));
   }
 
-  private static void applyType(String type, Entries entries, Node quorum) {
+  private static void applyType(String type, Entries entries, PolicyNode quorum) {
     switch (type) {
       case "partners" -> quorum.set(EACH_OF, PARTNERS);
       case "count" -> quorum.set(AT_LEAST, entries.count("quorum-count", 99));

@@ -3,19 +3,22 @@ package org.candour.config.builder;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
 import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.RuleForm;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** The last part of a builder form: the source that new rules cite. Every field has a default. */
 record SourceInputs(EditablePolicy policy) {
   private static final List<PolicyFormOption> LEVELS =
-      Input.withFirst("", "Use the usual setting", RuleDefaults.LEVELS);
+      PolicyFormOption.withFirst("", "Use the usual setting", RuleDefaults.LEVELS);
 
   void fill(FormValues values) {
-    RuleDefaults.source(policy, "").forEach(values::putAll);
+    RuleDefaults.source(policy, PolicyPath.ROOT).forEach(values::putAll);
   }
 
   /**
@@ -25,20 +28,21 @@ record SourceInputs(EditablePolicy policy) {
    *     no main rule, and so does not ask for its wording
    */
   InputGroup group(String usual) {
-    List<Input> inputs = new ArrayList<>();
+    List<FormField> inputs = new ArrayList<>();
     if (!usual.isEmpty()) {
       inputs.add(
-          Input.text(RuleForm.SAYS, "What does your document say? (optional)")
+          FormField.text(RuleForm.SAYS, "What does your document say? (optional)")
               .withHint("Leave this empty to use a sentence written from your answers."));
     }
     List<PolicyFormOption> documents = new ArrayList<>(policy.documents());
-    documents.addAll(Input.optionsOf(NewSourceDocument.OWN, "Another document, not listed here"));
-    inputs.add(Input.select(RuleForm.DOCUMENT, "Which document?", documents));
-    inputs.add(Input.text(NewSourceDocument.NAME, "Name of the document"));
-    inputs.add(Input.text(RuleForm.SECTION, "Which section? (optional)"));
+    documents.addAll(
+        PolicyFormOption.listOf(NewSourceDocument.OWN, "Another document, not listed here"));
+    inputs.add(FormField.select(RuleForm.DOCUMENT, "Which document?", documents));
+    inputs.add(FormField.text(NewSourceDocument.NAME, "Name of the document"));
+    inputs.add(FormField.text(RuleForm.SECTION, "Which section? (optional)"));
     if (!usual.isEmpty()) {
       inputs.add(
-          Input.select(RuleForm.LEVEL, "What happens if the rule is not followed?", LEVELS)
+          FormField.select(RuleForm.LEVEL, "What happens if the rule is not followed?", LEVELS)
               .withHint(
                   "The usual setting is: "
                       + Sentence.uncapitalise(BuilderForm.label(LEVELS, usual))
@@ -55,7 +59,7 @@ record SourceInputs(EditablePolicy policy) {
 
   /** Defines a new item's main rule, with the user's wording and enforcement if they gave any. */
   void defineMainRule(
-      Entries entries, PolicyDocument document, Node section, String proposed, String usual) {
+      Entries entries, PolicyDocument document, PolicyNode section, String proposed, String usual) {
     String message = entries.sentence(RuleForm.SAYS);
     String level = entries.text(RuleForm.LEVEL);
     defineRule(
@@ -67,12 +71,12 @@ record SourceInputs(EditablePolicy policy) {
   }
 
   void defineRule(
-      Entries entries, PolicyDocument document, Node section, String message, String level) {
+      Entries entries, PolicyDocument document, PolicyNode section, String message, String level) {
     NewSourceDocument added = new NewSourceDocument(policy, entries.submission());
     added.validate().forEach(error -> entries.reject(error.name(), error.message()));
     entries.required(RuleForm.DOCUMENT, "Select the source document");
     String key = added.withDocumentKey().text(RuleForm.DOCUMENT);
-    Node documents = document.open("documents");
+    PolicyNode documents = document.root().open("documents");
     if (!documents.has(key)) {
       documents.set(key, entries.text(NewSourceDocument.NAME));
     }

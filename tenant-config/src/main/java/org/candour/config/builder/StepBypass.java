@@ -2,6 +2,7 @@ package org.candour.config.builder;
 
 import java.util.List;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Closes the gap that removing a step would leave: the steps that wait for it wait for its own
@@ -13,14 +14,14 @@ import org.candour.config.form.EditablePolicy;
 public record StepBypass(EditablePolicy policy, List<String> relinked) {
 
   /** Bypasses the step at a path. Any other path leaves the policy as it is. */
-  public static StepBypass of(EditablePolicy policy, String path) {
-    if (!path.matches("(reviews\\.[^.]+\\.steps|case duties)\\.[^.]+")) {
+  public static StepBypass of(EditablePolicy policy, String at) {
+    PolicyPath path = PolicyPath.of(at);
+    if (!path.isStep()) {
       return new StepBypass(policy, List.of());
     }
     PolicyDocument document = new PolicyDocument(policy);
-    StepOrder order = new StepOrder(document.root().at(EditablePolicy.parentPath(path)));
-    List<String> names =
-        order.bypass(EditablePolicy.lastSegment(path)).stream().map(order::name).toList();
+    StepOrder order = new StepOrder(document.root().at(path.parent()));
+    List<String> names = order.bypass(path.key()).stream().map(order::name).toList();
     return new StepBypass(EditablePolicy.of(document.text()).orElse(policy), names);
   }
 }

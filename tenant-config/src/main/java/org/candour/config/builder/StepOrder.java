@@ -10,32 +10,33 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.SectionNames;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * The order of the steps in a review type. A link is written as a step id, or as {@code
  * step=outcome} if that outcome is needed.
  */
-record StepOrder(Node steps) {
+record StepOrder(PolicyNode steps) {
   static final String AFTER = "after";
   static final String AFTER_ONE_OF = "after one of";
 
   /** Returns the links under one of a step's keys. */
-  static List<String> links(Node step, String key) {
+  static List<String> links(PolicyNode step, String key) {
     List<String> links = new ArrayList<>();
-    for (Object item : step.items(key)) {
-      if (item instanceof String id) {
-        links.add(id);
+    for (PolicyNode item : step.items(key)) {
+      if (item.isText()) {
+        links.add(item.text());
       }
-      Node outcomes = Node.of(item);
-      outcomes
-          .keys()
-          .forEach(id -> outcomes.texts(id).forEach(outcome -> links.add(id + "=" + outcome)));
+      for (String id : item.keys()) {
+        item.texts(id).forEach(outcome -> links.add(id + "=" + outcome));
+      }
     }
     return links;
   }
 
   /** Writes links under one of a step's keys. Particular outcomes override "any outcome". */
-  static void setLinks(Node step, String key, Collection<String> links) {
+  static void setLinks(PolicyNode step, String key, Collection<String> links) {
     List<Object> items = new ArrayList<>();
     for (String id : links.stream().map(StepOrder::stepOf).distinct().toList()) {
       List<String> outcomes = outcomesOf(id, links);
@@ -58,7 +59,7 @@ record StepOrder(Node steps) {
 
   /** Returns the name by which the diagram shows a step. */
   String name(String id) {
-    return steps.get(id).has("task") ? steps.get(id).text("task") : steps.nameOf(id);
+    return steps.get(id).has("task") ? steps.get(id).text("task") : SectionNames.nameOf(steps, id);
   }
 
   /** Returns every step except one. */
@@ -73,25 +74,26 @@ record StepOrder(Node steps) {
   List<PolicyFormOption> linksFor(String step) {
     List<PolicyFormOption> options = new ArrayList<>();
     for (PolicyFormOption other : stepsExcept(step)) {
-      Node outcomes = outcomes(other.value());
+      PolicyNode outcomes = outcomes(other.value());
       options.addAll(
-          Input.optionsOf(
+          PolicyFormOption.listOf(
               other.value(), other.label() + (outcomes.keys().isEmpty() ? "" : ": any outcome")));
       outcomes
           .keys()
           .forEach(
               id ->
                   options.addAll(
-                      Input.optionsOf(
-                          other.value() + "=" + id, other.label() + ": " + outcomes.nameOf(id))));
+                      PolicyFormOption.listOf(
+                          other.value() + "=" + id,
+                          other.label() + ": " + SectionNames.nameOf(outcomes, id))));
     }
     return options;
   }
 
-  private Node outcomes(String id) {
-    Node step = steps.get(id);
+  private PolicyNode outcomes(String id) {
+    PolicyNode step = steps.get(id);
     return step.get(
-        step.has("options") ? "options" : step.has("outcomes") ? "outcomes" : "answers");
+        Stream.of("options", "outcomes").filter(step::has).findFirst().orElse("answers"));
   }
 
   /** Returns whether a step waits for itself, directly or through other steps. */
@@ -99,7 +101,7 @@ record StepOrder(Node steps) {
     Set<String> seen = new HashSet<>();
     Deque<String> next = new ArrayDeque<>(List.of(id));
     while (!next.isEmpty()) {
-      Node step = steps.get(next.remove());
+      PolicyNode step = steps.get(next.remove());
       Stream.concat(links(step, AFTER).stream(), step.texts("on").stream())
           .map(StepOrder::stepOf)
           .filter(seen::add)
@@ -132,7 +134,7 @@ record StepOrder(Node steps) {
             link -> {
               String id = stepOf(link);
               List<String> named = outcomesOf(id, links);
-              Node outcomes = outcomes(id);
+              PolicyNode outcomes = outcomes(id);
               return steps.get(id).text("even when closed").equals("yes")
                   || (named.isEmpty() ? outcomes.keys() : named)
                       .stream()
@@ -142,13 +144,13 @@ record StepOrder(Node steps) {
 
   /** Makes the steps that wait for one step wait for its prerequisites, and returns their ids. */
   List<String> bypass(String removed) {
-    Node step = steps.get(removed);
+    PolicyNode step = steps.get(removed);
     List<String> inherited = new ArrayList<>(links(step, AFTER));
     inherited.addAll(step.texts("on"));
     List<String> alternatives = links(step, AFTER_ONE_OF);
     List<String> changed = new ArrayList<>();
     for (String id : steps.keys()) {
-      Node later = steps.get(id);
+      PolicyNode later = steps.get(id);
       for (String key : List.of(AFTER, AFTER_ONE_OF)) {
         List<String> links = new ArrayList<>(links(later, key));
         if (!id.equals(removed) && links.removeIf(link -> stepOf(link).equals(removed))) {

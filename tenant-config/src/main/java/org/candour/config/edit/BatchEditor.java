@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Applies the edits that {@link YamlEdits#between} computes, each to the smallest section that
@@ -73,7 +74,7 @@ public final class BatchEditor {
       return Optional.empty();
     }
     return parent.parts().stream()
-        .filter(child -> path.startsWith(child.path() + ".") || path.startsWith(child.path() + "["))
+        .filter(child -> PolicyPath.of(path).isBelow(PolicyPath.of(child.path())))
         .filter(child -> yaml.substring(lineStart(yaml, child), child.start()).isBlank())
         .findFirst();
   }

@@ -4,10 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.config.tree.PolicyNode;
 
 /** Measures how much two documents differ in content, ignoring order, comments and line breaks. */
 public final class TextDistance {
-  private final Map<String, Optional<Object>> read = new HashMap<>();
+  private final Map<String, Optional<PolicyNode>> read = new HashMap<>();
 
   private TextDistance() {}
 
@@ -36,12 +37,12 @@ public final class TextDistance {
     if (text.equals(other)) {
       return 0;
     }
-    Optional<Object> first = read(text);
-    Optional<Object> second = read(other);
+    Optional<PolicyNode> first = read(text);
+    Optional<PolicyNode> second = read(other);
     Map<String, Integer> balance = new HashMap<>();
     if (first.isPresent() && second.isPresent()) {
-      count("", first.get(), 1, balance);
-      count("", second.get(), -1, balance);
+      count(first.get(), 1, balance);
+      count(second.get(), -1, balance);
     } else {
       text.lines().forEach(line -> balance.merge(line.strip(), 1, Integer::sum));
       other.lines().forEach(line -> balance.merge(line.strip(), -1, Integer::sum));
@@ -50,17 +51,15 @@ public final class TextDistance {
   }
 
   /** Parses a text without its release metadata, which says nothing about where it came from. */
-  private Optional<Object> read(String yaml) {
-    return read.computeIfAbsent(yaml, text -> YamlLayout.valueOf(ReleaseMetadata.strip(text)));
+  private Optional<PolicyNode> read(String yaml) {
+    return read.computeIfAbsent(
+        yaml, text -> YamlLayout.valueOf(ReleaseMetadata.strip(text)).map(PolicyNode::of));
   }
 
-  private static void count(String path, Object value, int step, Map<String, Integer> all) {
-    if (value instanceof Map<?, ?> keys) {
-      keys.forEach((key, child) -> count(path + "." + key, child, step, all));
-    } else if (value instanceof List<?> items) {
-      items.forEach(item -> count(path, item, step, all));
-    } else {
-      all.merge(path + "=" + value, step, Integer::sum);
-    }
+  private static void count(PolicyNode document, int step, Map<String, Integer> all) {
+    document
+        .descendants()
+        .filter(PolicyNode::isText)
+        .forEach(text -> all.merge(text.path().withoutIndexes() + "=" + text, step, Integer::sum));
   }
 }

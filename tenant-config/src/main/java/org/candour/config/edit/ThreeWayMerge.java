@@ -6,26 +6,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * The result of a node-by-node three-way merge of two users' changes to one document.
  *
  * @param text the newest text with the user's non-conflicting changes applied; conflicting nodes
  *     keep the other user's version
- * @param clashes the merge conflicts, for the user to resolve
+ * @param conflicts the merge conflicts, for the user to resolve
  */
-public record ThreeWayMerge(String text, List<Conflict> clashes) {
+public record ThreeWayMerge(String text, List<Conflict> conflicts) {
 
   /**
    * A merge conflict: a node that both users changed.
    *
    * @param path the node's path
-   * @param theirs the value in the newest text; empty if the other user removed it
+   * @param newestValue the value in the newest text; empty if the other user removed it
    * @param mine this user's value; empty if this user removed it
-   * @param edits the edits that turn {@code theirs} into {@code mine}
+   * @param edits the edits that turn {@code newestValue} into {@code mine}
    */
   public record Conflict(
-      String path, Optional<Object> theirs, Optional<Object> mine, List<YamlEdit> edits) {
+      String path, Optional<Object> newestValue, Optional<Object> mine, List<YamlEdit> edits) {
     public Conflict {
       edits = List.copyOf(edits);
     }
@@ -37,7 +39,7 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
   }
 
   public ThreeWayMerge {
-    clashes = List.copyOf(clashes);
+    conflicts = List.copyOf(conflicts);
   }
 
   /** Merges the user's text with the newest text, both derived from {@code base}. */
@@ -61,31 +63,31 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
 
   private static ThreeWayMerge mergeNodes(
       YamlLayout base, YamlLayout newest, YamlLayout yamlLayout) {
-    List<YamlEdit> yamlEdits = YamlEdits.between(base, newest);
+    List<YamlEdit> newerEdits = YamlEdits.between(base, newest);
     List<YamlEdit> own = new ArrayList<>(YamlEdits.between(base, yamlLayout));
-    own.removeAll(yamlEdits);
+    own.removeAll(newerEdits);
     List<YamlEdit> nonConflicting = new ArrayList<>();
-    Map<String, Conflict> clashes = new LinkedHashMap<>();
+    Map<String, Conflict> conflicts = new LinkedHashMap<>();
     for (YamlEdit edit : own) {
       Optional<String> conflictPath =
-          yamlEdits.stream()
+          newerEdits.stream()
               .flatMap(other -> overlap(edit.affectedPath(), other.affectedPath()))
               .findFirst();
       if (conflictPath.isEmpty()) {
         nonConflicting.add(edit);
       } else {
-        clashes.computeIfAbsent(conflictPath.get(), at -> clash(at, newest, yamlLayout));
+        conflicts.computeIfAbsent(conflictPath.get(), at -> conflict(at, newest, yamlLayout));
       }
     }
-    for (String asks : insertedQuestions(base, yamlLayout, nonConflicting)) {
-      if (yamlEdits.stream()
-          .allMatch(other -> overlap(asks, other.affectedPath()).findAny().isEmpty())) {
-        nonConflicting.removeIf(edit -> within(edit.affectedPath(), asks));
-        nonConflicting.add(new YamlEdit.Put(asks, yamlLayout.value(asks).orElseThrow()));
+    for (String questions : insertedQuestions(base, yamlLayout, nonConflicting)) {
+      if (newerEdits.stream()
+          .allMatch(other -> overlap(questions, other.affectedPath()).findAny().isEmpty())) {
+        nonConflicting.removeIf(edit -> within(edit.affectedPath(), questions));
+        nonConflicting.add(new YamlEdit.Put(questions, yamlLayout.value(questions).orElseThrow()));
       }
     }
     return new ThreeWayMerge(
-        BatchEditor.apply(newest, nonConflicting), List.copyOf(clashes.values()));
+        BatchEditor.apply(newest, nonConflicting), List.copyOf(conflicts.values()));
   }
 
   /**
@@ -98,30 +100,25 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
         .flatMap(edit -> edit instanceof YamlEdit.Add add ? Stream.of(add.path()) : Stream.empty())
         .filter(path -> path.endsWith(".asks"))
         .distinct()
-        .filter(
-            path ->
-                base.value(path).orElse("") instanceof Map<?, ?> before
-                    && mine.value(path).orElse("") instanceof Map<?, ?> now
-                    && now.keySet().stream()
-                        .dropWhile(before::containsKey)
-                        .anyMatch(before::containsKey))
+        .filter(path -> hasInsertion(base.node(path), mine.node(path)))
         .toList();
   }
 
-  private static Conflict clash(String at, YamlLayout newest, YamlLayout yamlLayout) {
-    Optional<Object> theirs = newest.value(at);
+  private static Conflict conflict(String at, YamlLayout newest, YamlLayout yamlLayout) {
+    Optional<Object> newestValue = newest.value(at);
     Optional<Object> own = yamlLayout.value(at);
     if (own.isEmpty()) {
-      return new Conflict(at, theirs, own, List.of(new YamlEdit.Remove(at)));
+      return new Conflict(at, newestValue, own, List.of(new YamlEdit.Remove(at)));
     }
-    if (theirs.isPresent()) {
-      return new Conflict(at, theirs, own, YamlEdits.between(at, theirs.get(), own.get()));
+    if (newestValue.isPresent()) {
+      return new Conflict(
+          at, newestValue, own, YamlEdits.between(at, newestValue.get(), own.get()));
     }
     YamlSpan part = yamlLayout.at(at);
     String above = yamlLayout.parent(part).map(YamlSpan::path).orElse("");
     return new Conflict(
         at,
-        theirs,
+        newestValue,
         own,
         List.of(new YamlEdit.Add(above, part.key().map(YamlSpan.Key::name), own.get())));
   }
@@ -136,7 +133,10 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
 
   private static boolean within(String path, String other) {
     boolean bothAdd = path.endsWith("[+]") && path.equals(other);
-    return !bothAdd
-        && (path.equals(other) || path.startsWith(other + ".") || path.startsWith(other + "["));
+    return !bothAdd && PolicyPath.of(path).isWithin(other);
+  }
+
+  private static boolean hasInsertion(PolicyNode before, PolicyNode after) {
+    return after.keys().stream().dropWhile(before::has).anyMatch(before::has);
   }
 }

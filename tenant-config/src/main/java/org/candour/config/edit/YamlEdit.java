@@ -1,10 +1,10 @@
 package org.candour.config.edit;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * A change to one node of a document, which can be described, undone, or reapplied to a newer text.
@@ -31,7 +31,7 @@ public sealed interface YamlEdit {
 
     @Override
     public String affectedPath() {
-      return key.map(name -> path.isEmpty() ? name : path + "." + name).orElse(path + "[+]");
+      return key.map(name -> PolicyPath.of(path).child(name).text()).orElse(path + "[+]");
     }
   }
 
@@ -80,17 +80,13 @@ public sealed interface YamlEdit {
    * which pasted text may contain but a document cannot.
    */
   private static Object sanitise(Object value) {
-    if (value instanceof String text) {
-      return text.replace("\r\n", "\n")
-          .replace('\r', '\n')
-          .replaceAll("[\\p{Cc}\\p{Cs}&&[^\n\t]]", "");
-    }
-    if (value instanceof List<?> list) {
-      return list.stream().map(YamlEdit::sanitise).toList();
-    }
-    Map<Object, Object> keys = new LinkedHashMap<>();
-    ((Map<?, ?>) value).forEach((key, child) -> keys.put(key, sanitise(child)));
-    return keys;
+    return PolicyNode.of(value)
+        .mapTexts(
+            text ->
+                text.replace("\r\n", "\n")
+                    .replace('\r', '\n')
+                    .replaceAll("[\\p{Cc}\\p{Cs}&&[^\n\t]]", ""))
+        .value();
   }
 
   private Object expected(YamlLayout layout) {
@@ -99,18 +95,17 @@ public sealed interface YamlEdit {
     }
     if (this instanceof Add add) {
       YamlSpan into = layout.at(add.path());
-      return replaced(layout, into, Optional.of(with(into.value(), add.key(), add.value())));
+      return replaced(
+          layout, into, Optional.of(with(PolicyNode.of(into.value()), add.key(), add.value())));
     }
     return replaced(layout, layout.at(((Remove) this).path()), Optional.empty());
   }
 
-  private static Object with(Object into, Optional<String> key, Object value) {
-    if (into instanceof Map<?, ?> map) {
-      Map<Object, Object> keys = new LinkedHashMap<>(map);
-      keys.put(key.orElseThrow(), value);
-      return keys;
+  private static Object with(PolicyNode into, Optional<String> key, Object value) {
+    if (into.isMapping()) {
+      return into.put(key.orElseThrow(), value);
     }
-    List<Object> items = new ArrayList<>((List<?>) into);
+    List<Object> items = new ArrayList<>(into.items());
     items.add(value);
     return items;
   }
@@ -124,14 +119,14 @@ public sealed interface YamlEdit {
     if (parent.isEmpty()) {
       return value.orElseThrow();
     }
-    Object container = parent.get().value();
-    if (container instanceof Map<?, ?> map) {
-      Map<Object, Object> keys = new LinkedHashMap<>(map);
+    PolicyNode container = PolicyNode.of(parent.get().value());
+    if (container.isMapping()) {
       String key = part.key().orElseThrow().name();
-      value.ifPresentOrElse(replacement -> keys.put(key, replacement), () -> keys.remove(key));
-      return replaced(layout, parent.get(), Optional.of(keys));
+      value.ifPresentOrElse(
+          replacement -> container.put(key, replacement), () -> container.remove(key));
+      return replaced(layout, parent.get(), Optional.of(container));
     }
-    List<Object> items = new ArrayList<>((List<?>) container);
+    List<Object> items = new ArrayList<>(container.items());
     int index = parent.get().parts().indexOf(part);
     value.ifPresentOrElse(replacement -> items.set(index, replacement), () -> items.remove(index));
     return replaced(layout, parent.get(), Optional.of(items));

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Computes and applies the difference between two values as a list of edits, so that a change made
@@ -25,8 +27,13 @@ public final class YamlEdits {
 
   /** Returns the edits that turn one value at a path into another. */
   public static List<YamlEdit> between(String path, Object before, Object after) {
+    return between(PolicyNode.of(PolicyPath.of(path), before), PolicyNode.of(after));
+  }
+
+  /** Returns the edits that give a node of a document another value. */
+  public static List<YamlEdit> between(PolicyNode before, PolicyNode after) {
     List<YamlEdit> all = new ArrayList<>();
-    compare(path, before, after, all);
+    compare(before, after, all);
     // Removals go last and in reverse order, so that list indexes stay valid.
     List<YamlEdit> removals =
         new ArrayList<>(all.stream().filter(YamlEdit.Remove.class::isInstance).toList());
@@ -97,10 +104,7 @@ public final class YamlEdits {
     return parts(above, layout).stream()
         .filter(yamlSpan -> beginsALine(layout.yaml(), yamlSpan))
         .map(YamlSpan::path)
-        .filter(
-            at ->
-                edit.affectedPath().startsWith(at + ".")
-                    || edit.affectedPath().startsWith(at + "["))
+        .filter(at -> PolicyPath.of(edit.affectedPath()).isBelow(PolicyPath.of(at)))
         .findFirst()
         .orElse("");
   }
@@ -109,36 +113,36 @@ public final class YamlEdits {
     return yaml.substring(yaml.lastIndexOf('\n', part.start()) + 1, part.start()).isBlank();
   }
 
-  private static void compare(String path, Object was, Object is, List<YamlEdit> all) {
-    if (path.endsWith(".asks") && isReordered(was, is)) {
-      all.add(new YamlEdit.Put(path, is)); // The order of questions is part of the policy.
-    } else if (was instanceof Map<?, ?> before && is instanceof Map<?, ?> now) {
-      now.forEach((key, value) -> key(path, (String) key, before, value, all));
-      before.keySet().stream()
-          .filter(key -> !now.containsKey(key))
-          .forEach(key -> all.add(new YamlEdit.Remove(below(path, (String) key))));
-    } else if (was instanceof List<?> before && is instanceof List<?> now && !before.isEmpty()) {
-      items(path, before, now, all);
-    } else if (!was.equals(is)) {
-      all.add(new YamlEdit.Put(path, is));
+  private static void compare(PolicyNode before, PolicyNode after, List<YamlEdit> all) {
+    if (isReordered(before, after)) {
+      all.add(new YamlEdit.Put(before.path().text(), after));
+    } else if (before.isMapping() && after.isMapping()) {
+      compareKeys(before, after, all);
+    } else if (before.isList() && after.isList() && !before.items().isEmpty()) {
+      compareItems(before.path().text(), before.items(), after.items(), all);
+    } else if (!before.equals(after)) {
+      all.add(new YamlEdit.Put(before.path().text(), after));
     }
   }
 
-  private static void key(
-      String path, String key, Map<?, ?> before, Object value, List<YamlEdit> all) {
-    Object old = before.get(key);
-    if (old == null) {
-      all.add(new YamlEdit.Add(path, Optional.of(key), value));
-    } else {
-      compare(below(path, key), old, value, all);
+  private static void compareKeys(PolicyNode before, PolicyNode after, List<YamlEdit> all) {
+    for (String key : after.keysWith(before)) {
+      if (!before.has(key)) {
+        all.add(new YamlEdit.Add(before.path().text(), Optional.of(key), after.get(key)));
+      } else if (!after.has(key)) {
+        all.add(new YamlEdit.Remove(before.path().child(key).text()));
+      } else {
+        compare(before.get(key), after.get(key), all);
+      }
     }
   }
 
   /** Diffs two lists item by item, as appends or as removals; otherwise replaces the whole list. */
-  private static void items(String path, List<?> before, List<?> now, List<YamlEdit> all) {
+  private static void compareItems(
+      String path, List<PolicyNode> before, List<PolicyNode> now, List<YamlEdit> all) {
     if (before.size() == now.size()) {
       for (int i = 0; i < before.size(); i++) {
-        compare(path + "[" + i + "]", before.get(i), now.get(i), all);
+        compare(before.get(i), now.get(i), all);
       }
     } else if (now.size() > before.size() && now.subList(0, before.size()).equals(before)) {
       now.subList(before.size(), now.size())
@@ -147,7 +151,7 @@ public final class YamlEdits {
       List<Integer> kept = retainedIndexes(before, now);
       for (int i = 0; i < before.size(); i++) {
         if (!kept.contains(i)) {
-          all.add(new YamlEdit.Remove(path + "[" + i + "]"));
+          all.add(new YamlEdit.Remove(before.get(i).path().text()));
         }
       }
     } else {
@@ -156,7 +160,7 @@ public final class YamlEdits {
   }
 
   /** Returns the indexes of the items that remain, as long as their order is unchanged. */
-  private static List<Integer> retainedIndexes(List<?> before, List<?> now) {
+  private static List<Integer> retainedIndexes(List<PolicyNode> before, List<PolicyNode> now) {
     List<Integer> kept = new ArrayList<>();
     for (int i = 0; i < before.size() && kept.size() < now.size(); i++) {
       if (before.get(i).equals(now.get(kept.size()))) {
@@ -166,17 +170,13 @@ public final class YamlEdits {
     return kept;
   }
 
-  static String below(String path, String key) {
-    return path.isEmpty() ? key : path + "." + key;
-  }
-
-  private static boolean isReordered(Object was, Object is) {
-    return was instanceof Map<?, ?> before
-        && is instanceof Map<?, ?> now
-        && !before.keySet().stream()
-            .filter(now::containsKey)
+  /** The order of questions is part of the policy, unlike that of other keys. */
+  private static boolean isReordered(PolicyNode before, PolicyNode after) {
+    return before.key().equals("asks")
+        && !before.keys().stream()
+            .filter(after::has)
             .toList()
-            .equals(now.keySet().stream().filter(before::containsKey).toList());
+            .equals(after.keys().stream().filter(before::has).toList());
   }
 
   /**
@@ -206,5 +206,10 @@ public final class YamlEdits {
             + yaml.substring(from, to)
             + yaml.substring(at, from)
             + yaml.substring(to);
+  }
+
+  /** Returns a document with one key set, whether or not its section has it yet. */
+  public static String set(String yaml, PolicyPath path, Object value) {
+    return YamlLayout.of(yaml).orElseThrow().editToSet(path, value).applyTo(yaml);
   }
 }

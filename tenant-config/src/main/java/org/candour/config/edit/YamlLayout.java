@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.config.yaml.BoundedYamlParser;
 import org.candour.config.yaml.TextCache;
 import org.candour.config.yaml.YamlTree;
@@ -64,6 +66,22 @@ public final class YamlLayout {
   /** Returns the value at a path: a string, or a list or map of values. */
   public Optional<Object> value(String path) {
     return Optional.ofNullable(all.get(path)).map(YamlSpan::value);
+  }
+
+  /** Returns a copy of the node at a path, which may be missing. */
+  public PolicyNode node(PolicyPath path) {
+    return PolicyNode.of(path, value(path.text()).orElse(null));
+  }
+
+  public PolicyNode node(String path) {
+    return node(PolicyPath.of(path));
+  }
+
+  /** Returns the edit that sets a key, whether or not its section has it yet. */
+  public YamlEdit editToSet(PolicyPath path, Object value) {
+    return has(path.text())
+        ? new YamlEdit.Put(path.text(), value)
+        : new YamlEdit.Add(path.parent().text(), Optional.of(path.key()), value);
   }
 
   /** Returns the source text of a node, including its key. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.rule.Rule;
 
@@ -45,10 +46,7 @@ record DifferenceRuleFinder(ExampleExpectations then, EngineReply reply) {
 
   /** Returns the unexpected rules or, if there are none, the expected ones that are missing. */
   private static Set<String> changedRules(Set<String> expected, Object value) {
-    Set<String> now =
-        value instanceof List<?> ruleIds
-            ? ruleIds.stream().map(Object::toString).collect(Collectors.toCollection(TreeSet::new))
-            : Set.of();
+    Set<String> now = new TreeSet<>(PolicyNode.of(value).texts());
     Set<String> in = without(now, expected);
     return in.isEmpty() ? without(expected, now) : in;
   }

@@ -12,6 +12,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
+import org.candour.domain.rule.Sentence;
 
 /**
  * The form for a condition on cases: all, any or none of a list of lines. A simple line is a fact
@@ -19,7 +23,7 @@ import org.candour.config.edit.YamlEdits;
  *
  * @param how how the lines are combined: "all of", "any of" or "none of"
  */
-public record ConditionForm(EditablePolicy text, String at, String how, List<Line> lines)
+public record ConditionForm(EditablePolicy policy, String at, String how, List<Line> lines)
     implements PolicyEditForm {
   /** The name of the field that selects how the lines are combined. */
   public static final String HOW = "how";
@@ -27,8 +31,8 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
   /** The prefix of the lines' field names. */
   public static final String LINE = "line-";
 
+  private static final String ALL_OF = "all of";
   private static final String FACT = "fact";
-  private static final List<String> OPERATORS = List.of("all of", "any of", "none of");
 
   /** The number of empty lines that the form offers. */
   public static final int MORE = 2;
@@ -40,7 +44,13 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
    * @param label the display text
    * @param at the path of the line's own form; empty for a simple line
    */
-  public record Line(String value, String label, String at, Object test) {}
+  public record Line(String value, String label, String at, PolicyNode test) {
+
+    /** Returns the option that keeps the line as it is. */
+    public String option() {
+      return at.isEmpty() ? value : at;
+    }
+  }
 
   public ConditionForm {
     lines = List.copyOf(lines);
@@ -48,99 +58,112 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
 
   /** Creates the form for the condition at a path, with no lines if there is none. */
   public static ConditionForm of(EditablePolicy policy, String at) {
-    Object value = policy.layout().value(at).orElse(List.of());
-    if (value instanceof Map<?, ?> map && map.size() == 1) {
-      for (String way : OPERATORS) {
-        if (map.get(way) instanceof List<?> tests) {
-          return new ConditionForm(policy, at, way, lines(policy, at + "." + way, tests));
-        }
-      }
-    }
-    return value instanceof List<?> tests
-        ? new ConditionForm(policy, at, OPERATORS.get(0), lines(policy, at, tests))
-        : new ConditionForm(policy, at, OPERATORS.get(0), List.of(line(policy, at, value)));
+    PolicyNode condition = policy.at(at);
+    Optional<String> operator =
+        condition.keys().size() == 1 ? operatorOf(condition) : Optional.empty();
+    List<PolicyNode> tests = operator.map(condition::get).orElse(condition).items();
+    return new ConditionForm(
+        policy,
+        at,
+        operator.orElse(ALL_OF),
+        tests.stream().map(test -> line(policy, test)).toList());
   }
 
-  private static List<Line> lines(EditablePolicy policy, String at, List<?> tests) {
-    List<Line> lines = new ArrayList<>();
-    for (Object test : tests) {
-      lines.add(line(policy, at + "[" + lines.size() + "]", test));
-    }
-    return lines;
+  private static Optional<String> operatorOf(PolicyNode condition) {
+    return KeyGroup.OPERATORS.keys().stream()
+        .filter(key -> condition.get(key).isList())
+        .findFirst();
   }
 
-  private static Line line(EditablePolicy policy, String at, Object test) {
-    if (test instanceof Map<?, ?> map
-        && map.get(FACT) instanceof String fact
-        && Stream.of("more than", "at least", "less than").noneMatch(map::containsKey)) {
-      Map<?, ?> field = (Map<?, ?>) policy.layout().value("facts." + fact).orElse(Map.of());
-      List<String> is = answers(map);
-      String text =
-          ReferenceOptions.answersOf(field)
-              .filter(option -> is.contains(option.value()))
-              .map(PolicyFormOption::label)
-              .reduce((left, other) -> left + " or " + other)
-              .orElse(String.join(" or ", is));
-      return new Line(
-          fact + "=" + String.join("|", is),
-          ReferenceOptions.name(field).orElse(fact) + ": " + text,
-          "",
-          test);
+  private static Line line(EditablePolicy policy, PolicyNode test) {
+    if (!test.get(FACT).isText()
+        || Stream.of("more than", "at least", "less than").anyMatch(test::has)) {
+      return new Line("", summarise(policy, test), test.path().text(), test);
     }
-    return new Line("", summarise(policy, test), at, test);
-  }
-
-  private static List<String> answers(Map<?, ?> test) {
-    Object is = test.get("is");
-    return is instanceof List<?> several
-        ? several.stream().map(Object::toString).toList()
-        : List.of(is == null ? "yes" : is.toString());
+    String id = test.text(FACT);
+    PolicyNode fact = policy.root().get("facts").get(id);
+    List<String> answers =
+        test.has("is")
+            ? test.items("is").stream().map(PolicyNode::toString).toList()
+            : List.of("yes");
+    List<String> labels =
+        ReferenceOptions.answersOf(fact)
+            .filter(option -> answers.contains(option.value()))
+            .map(PolicyFormOption::label)
+            .toList();
+    String label =
+        SectionNames.name(fact).orElse(id)
+            + ": "
+            + String.join(" or ", labels.isEmpty() ? answers : labels);
+    return new Line(id + "=" + String.join("|", answers), label, "", test);
   }
 
   /** Summarises a complex condition. */
-  private static String summarise(EditablePolicy policy, Object test) {
-    if (test instanceof Map<?, ?> nested && !nested.containsKey("words")) {
-      for (String way : OPERATORS) {
-        if (nested.get(way) instanceof List<?> tests) {
-          return ReferenceOptions.capitalise(way)
-              + " these: ("
-              + tests.stream()
-                  .map(item -> line(policy, "", item).label())
-                  .collect(Collectors.joining("; "))
-              + ")";
-        }
-      }
+  private static String summarise(EditablePolicy policy, PolicyNode test) {
+    if (test.isText()) {
+      return policy.lexicon().displayName(test.text()).orElse(test.text());
     }
-    if (test instanceof Map<?, ?> map) {
-      return map.get("words") instanceof String text
-          ? text
-          : map.entrySet().stream()
-              .map(e -> e.getKey() + " " + summarise(policy, e.getValue()))
-              .reduce((left, other) -> left + ", " + other)
-              .orElse("");
+    if (test.isList()) {
+      return test.items().stream()
+          .map(item -> summarise(policy, item))
+          .collect(Collectors.joining("; "));
     }
-    return test instanceof List<?> several
-        ? several.stream()
-            .map(item -> summarise(policy, item))
-            .reduce((left, other) -> left + "; " + other)
-            .orElse("")
-        : policy.lexicon().displayName(test.toString()).orElse(test.toString());
+    if (test.get("words").isText()) {
+      return test.text("words");
+    }
+    Optional<String> operator = operatorOf(test);
+    if (operator.isPresent() && !test.has("words")) {
+      String parts =
+          test.items(operator.get()).stream()
+              .map(item -> line(policy, item).label())
+              .collect(Collectors.joining("; "));
+      return Sentence.capitalise(operator.get()) + " these: (" + parts + ")";
+    }
+    return test.children().stream()
+        .map(child -> child.key() + " " + summarise(policy, child))
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the options for a line: every answer of every fact that has coded answers. */
   public List<PolicyFormOption> options() {
-    return ReferenceOptions.keys(text.lexicon().root(), "facts").entrySet().stream()
-        .filter(fact -> fact.getValue() instanceof Map<?, ?>)
-        .flatMap(
-            fact ->
-                ReferenceOptions.answersOf((Map<?, ?>) fact.getValue())
-                    .map(
-                        answer ->
-                            new PolicyFormOption(
-                                fact.getKey() + "=" + answer.value(),
-                                ReferenceOptions.name(fact) + ": " + answer.label(),
-                                ReferenceOptions.name(fact))))
-        .toList();
+    List<PolicyFormOption> options = new ArrayList<>();
+    for (PolicyNode fact : policy.root().get("facts").children()) {
+      String name = SectionNames.label(fact);
+      for (PolicyFormOption answer : ReferenceOptions.answersOf(fact).toList()) {
+        options.add(
+            new PolicyFormOption(
+                fact.key() + "=" + answer.value(), name + ": " + answer.label(), name));
+      }
+    }
+    return options;
+  }
+
+  @Override
+  public List<FormField> controls() {
+    List<FormField> fields = new ArrayList<>();
+    fields.add(
+        FormField.of(
+            FormField.Widget.RADIOS,
+            HOW,
+            "Which conditions must be met?",
+            PolicyFormOption.listOf(
+                ALL_OF, "All of these", "any of", "Any of these", "none of", "None of these")));
+    List<PolicyFormOption> answers = options();
+    for (int i = 0; i < lines.size(); i++) {
+      Line line = lines.get(i);
+      List<PolicyFormOption> offered =
+          PolicyFormOption.listOf("", "Remove this line", line.option(), line.label());
+      answers.stream()
+          .filter(answer -> !answer.value().equals(line.option()))
+          .forEach(offered::add);
+      fields.add(FormField.select(LINE + i, "Line " + (i + 1), offered));
+    }
+    for (int i = lines.size(); i < lines.size() + MORE; i++) {
+      fields.add(
+          FormField.select(
+              LINE + i, "Add another line", PolicyFormOption.withFirst("", "Nothing", answers)));
+    }
+    return fields;
   }
 
   @Override
@@ -148,7 +171,7 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
     Map<String, List<String>> shown = new LinkedHashMap<>(Map.of(HOW, List.of(how)));
     for (int i = 0; i < lines.size(); i++) {
       Line line = lines.get(i);
-      shown.put(LINE + i, List.of(line.at().isEmpty() ? line.value() : line.at()));
+      shown.put(LINE + i, List.of(line.option()));
     }
     return shown;
   }
@@ -157,7 +180,7 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
   public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
     Set<String> offered = new HashSet<>(Set.of(""));
     options().forEach(option -> offered.add(option.value()));
-    lines.forEach(line -> offered.add(line.at().isEmpty() ? line.value() : line.at()));
+    lines.forEach(line -> offered.add(line.option()));
     return IntStream.range(0, lines.size() + MORE)
         .mapToObj(i -> LINE + i)
         .filter(name -> !offered.contains(submission.text(name)))
@@ -168,42 +191,38 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
   /** With no lines the condition is removed, so that every case matches. */
   @Override
   public List<YamlEdit> edits(PolicyFormSubmission submission) {
-    List<Object> tests = new ArrayList<>();
+    List<PolicyNode> tests = new ArrayList<>();
     for (int i = 0; i < lines.size() + MORE; i++) {
       String submitted = submission.text(LINE + i);
       Optional<Line> before = i < lines.size() ? Optional.of(lines.get(i)) : Optional.empty();
       if (!submitted.isEmpty()
-          && before
-              .filter(l -> submitted.equals(l.at().isEmpty() ? l.value() : l.at()))
-              .isPresent()) {
+          && before.filter(line -> submitted.equals(line.option())).isPresent()) {
         tests.add(before.get().test());
       } else if (!submitted.isEmpty()) {
         tests.add(test(submitted));
       }
     }
-    String way = OPERATORS.contains(submission.text(HOW)) ? submission.text(HOW) : how;
-    boolean exists = text.layout().has(at);
+    String way = KeyGroup.OPERATORS.contains(submission.text(HOW)) ? submission.text(HOW) : how;
+    boolean exists = policy.layout().has(at);
     if (tests.isEmpty()) {
       return exists ? List.of(new YamlEdit.Remove(at)) : List.of();
     }
-    Object whole = whole(tests, way);
+    PolicyNode whole = whole(tests, way);
     return exists
-        ? YamlEdits.between(at, text.layout().value(at).orElseThrow(), whole)
-        : List.of(
-            new YamlEdit.Add(
-                EditablePolicy.parentPath(at), Optional.of(EditablePolicy.lastSegment(at)), whole));
+        ? YamlEdits.between(policy.at(at), whole)
+        : List.of(policy.layout().editToSet(PolicyPath.of(at), whole));
   }
 
-  private Object whole(List<Object> tests, String way) {
-    boolean list = text.layout().value(at).orElse("") instanceof List<?>;
-    if (way.equals(OPERATORS.get(0)) && (tests.size() == 1 || list)) {
-      return list ? tests : tests.get(0);
+  private PolicyNode whole(List<PolicyNode> tests, String way) {
+    boolean list = policy.at(at).isList();
+    if (way.equals(ALL_OF) && (tests.size() == 1 || list)) {
+      return list ? PolicyNode.of(tests) : tests.get(0);
     }
-    return Map.of(way, tests);
+    return PolicyNode.empty().put(way, tests);
   }
 
-  private static Map<String, Object> test(String submitted) {
-    Map<String, Object> test = new LinkedHashMap<>();
+  private static PolicyNode test(String submitted) {
+    PolicyNode test = PolicyNode.empty();
     int cut = submitted.indexOf('=');
     test.put(FACT, cut < 0 ? submitted : submitted.substring(0, cut));
     List<String> answers = List.of(submitted.substring(cut + 1).split("\\|", -1));

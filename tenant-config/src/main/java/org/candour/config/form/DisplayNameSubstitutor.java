@@ -6,12 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -21,35 +22,6 @@ import org.candour.domain.time.LondonTime;
  * @param rules the text of each rule, by id
  */
 record DisplayNameSubstitutor(Map<String, String> names, Map<String, String> rules) {
-  /** The keys whose values are maps keyed by id. */
-  private static final Set<String> KEYED_BY_ID =
-      Set.of(
-          "agencies",
-          "posts",
-          "bodies",
-          "tags",
-          "outside",
-          "facts",
-          "reviews",
-          "ladders",
-          "occasions",
-          "themes",
-          "questions for participants",
-          "questions for managers",
-          "steps",
-          "options",
-          "answers",
-          "outcomes",
-          "business",
-          "seats",
-          "asks",
-          "appointment asks",
-          "duties",
-          "case duties",
-          "papers",
-          "one of",
-          "repeats",
-          "columns");
 
   private static final String SLUG = "[a-z][a-z0-9]*(?:-[a-z0-9]+)+";
 
@@ -83,25 +55,23 @@ record DisplayNameSubstitutor(Map<String, String> names, Map<String, String> rul
     texts.forEach(
         policy ->
             policy.lexicon().globalNames().forEach((id, name) -> names.putIfAbsent(id, name)));
-    texts.forEach(policy -> gather(policy.lexicon().root(), false, names, rules));
+    texts.forEach(policy -> gather(policy.root(), false, names, rules));
     return new DisplayNameSubstitutor(Map.copyOf(names), Map.copyOf(rules));
   }
 
   private static void gather(
-      Object part, boolean ids, Map<String, String> names, Map<String, String> rules) {
-    if (part instanceof List<?> items) {
-      items.forEach(item -> gather(item, false, names, rules));
-    } else if (part instanceof Map<?, ?> keys) {
-      if (keys.get("rule") instanceof String id && keys.get("says") instanceof String message) {
-        rules.putIfAbsent(id, message);
+      PolicyNode node, boolean keyedById, Map<String, String> names, Map<String, String> rules) {
+    if (node.isList()) {
+      node.items().forEach(item -> gather(item, false, names, rules));
+    }
+    if (node.get("rule").isText() && node.get("says").isText()) {
+      rules.putIfAbsent(node.text("rule"), node.text("says"));
+    }
+    for (PolicyNode child : node.children()) {
+      if (keyedById) {
+        SectionNames.name(child).ifPresent(name -> names.putIfAbsent(child.key(), name));
       }
-      keys.forEach(
-          (key, value) -> {
-            if (ids) {
-              ReferenceOptions.name(value).ifPresent(name -> names.putIfAbsent((String) key, name));
-            }
-            gather(value, !ids && KEYED_BY_ID.contains(key), names, rules);
-          });
+      gather(child, !keyedById && KeyGroup.KEYED_BY_ID.contains(child.key()), names, rules);
     }
   }
 
@@ -144,11 +114,12 @@ record DisplayNameSubstitutor(Map<String, String> names, Map<String, String> rul
     if (DAY.matcher(text).find()) {
       return DAY.matcher(text).replaceAll(day -> day(day.group()));
     }
-    return text.matches(SLUG)
-        ? text.replace('-', ' ')
-        : Stream.of(text.split(" ", -1))
-            .map(word -> word.matches(SLUG) ? names.getOrDefault(word, word) : word)
-            .collect(Collectors.joining(" "));
+    if (text.matches(SLUG)) {
+      return text.replace('-', ' ');
+    }
+    return Stream.of(text.split(" ", -1))
+        .map(word -> word.matches(SLUG) ? names.getOrDefault(word, word) : word)
+        .collect(Collectors.joining(" "));
   }
 
   /** Formats an ISO date for display. An invalid date is returned unchanged. */

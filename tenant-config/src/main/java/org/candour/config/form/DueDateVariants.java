@@ -2,8 +2,8 @@ package org.candour.config.form;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * Splits a time limit's {@code by} into three choices: a numbered day, a meeting and a date given
@@ -41,64 +41,40 @@ final class DueDateVariants {
                 "date questions"));
       }
     }
-    return new FormField(
-        which.name(),
-        which.key(),
-        which.kind(),
-        which.label(),
-        which.example(),
-        which.needed(),
-        which.first(),
-        which.names(),
-        which.words(),
-        branches);
+    return which.withBranches(branches);
   }
 
   private static FormField.Branch variant(
       FormField.Branch numbered, String key, String label, String question, String options) {
     List<FormField> fields = new ArrayList<>();
     fields.add(
-        new FormField(
-            key + ".by",
-            BY,
-            FormField.Kind.NAME,
-            question,
-            "",
-            true,
-            true,
-            List.of(options),
-            List.of(),
-            List.of()));
-    numbered.blanks().stream()
-        .filter(field -> field.key().equals("by time"))
-        .map(
-            time ->
-                new FormField(
-                    key + ".by-time",
-                    time.key(),
-                    time.kind(),
-                    time.label(),
-                    time.example(),
-                    false,
-                    false,
-                    List.of(),
-                    List.of(),
-                    List.of()))
-        .forEach(fields::add);
+        FormField.select(key + ".by", question, List.of())
+            .boundTo(new FormField.Binding(BY, FormField.Kind.NAME, true, true, List.of(options))));
+    for (FormField field : numbered.fields()) {
+      if (field.key().equals("by time")) {
+        fields.add(
+            FormField.of(field.widget(), key + ".by-time", field.label())
+                .withHint(field.hint())
+                .boundTo(
+                    new FormField.Binding(field.key(), field.kind(), false, false, List.of())));
+      }
+    }
     return new FormField.Branch(key, label, fields);
   }
 
   /** Returns whether a section's entries have a variant. */
-  static boolean matches(FormField.Branch branch, Map<?, ?> section) {
+  static boolean matches(FormField.Branch branch, PolicyNode section) {
     if (!isVariant(branch)) {
-      return section.containsKey(branch.key());
+      return section.has(branch.key());
     }
-    Object by = section.get(BY);
-    String key =
-        by instanceof Map<?, ?>
-            ? BY_ANSWER
-            : String.valueOf(by).startsWith("next meeting ") ? BY_MEETING : BY;
-    return by != null && key.equals(branch.key());
+    return section.has(BY) && variantOf(section.get(BY)).equals(branch.key());
+  }
+
+  private static String variantOf(PolicyNode by) {
+    if (by.isMapping()) {
+      return BY_ANSWER;
+    }
+    return by.text().startsWith("next meeting ") ? BY_MEETING : BY;
   }
 
   static boolean isVariant(FormField.Branch branch) {

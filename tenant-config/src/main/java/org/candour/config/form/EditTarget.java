@@ -1,12 +1,15 @@
 package org.candour.config.form;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.FormField.Kind;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Where and how a sentence of the policy is edited.
@@ -15,20 +18,7 @@ import org.candour.config.prose.PolicyStatement;
  * @param part the schema definition name; empty if none applies
  * @param focus the single key that the sentence is about; empty if it is about the whole section
  */
-public record EditTarget(EditorKind look, String at, String part, String focus) {
-  /** The keys that indicate an inline time limit in a step. */
-  private static final List<String> LIMITS =
-      List.of(
-          "within",
-          "by",
-          "between",
-          "not before",
-          "at least",
-          "not within",
-          "not between",
-          "every",
-          "earliest of",
-          "set by case");
+public record EditTarget(EditorKind editor, String at, String part, String focus) {
 
   /** Matches sections that hold more than their own sentence says: posts and escalation levels. */
   private static final String COMPOSITE_SECTIONS = "posts\\..*|.*\\.rungs\\[\\d+]";
@@ -52,106 +42,86 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
    * the target is their list.
    */
   public static EditTarget of(EditablePolicy policy, String at, String rule) {
-    if (InlineTimeLimit.isAt(at)) {
-      return new EditTarget(
-          EditorKind.FORM, EditablePolicy.parentPath(at), FormFieldFactory.LIMIT, "");
+    PolicyPath path = PolicyPath.of(at);
+    if (InlineTimeLimit.isAt(path)) {
+      return form(path.parent(), FormFieldFactory.LIMIT);
     }
-    Optional<Map<?, ?>> schema = SchemaNavigator.published().at(at);
-    if (schema.isEmpty()) {
-      return new EditTarget(EditorKind.TEXT_ONLY, at, "", "");
-    }
-    KeySchema keySchema = KeySchema.of(SchemaNavigator.published(), schema.get());
-    if (keySchema.kind() == Kind.CASES) {
-      return new EditTarget(EditorKind.CASES, at, "", "");
-    }
-    if (keySchema.kind() == Kind.PARTS) {
-      return inCollection(policy, at, keySchema.part().orElseThrow(), rule);
-    }
-    if (keySchema.kind() == Kind.PART) {
-      return new EditTarget(EditorKind.FORM, at, keySchema.part().orElseThrow(), "");
-    }
-    return forKey(at, keySchema);
+    PolicyNode schema = FrameworkSchema.at(path);
+    KeySchema key = KeySchema.of(schema);
+    return switch (schema.exists() ? key.kind() : Kind.TEXT_ONLY) {
+      case TEXT_ONLY -> new EditTarget(EditorKind.TEXT_ONLY, at, "", "");
+      case CASES -> new EditTarget(EditorKind.CASES, at, "", "");
+      case PARTS -> inCollection(policy, path, key.part().orElseThrow(), rule);
+      case PART -> form(path, key.part().orElseThrow());
+      default -> forKey(path, key);
+    };
+  }
+
+  private static EditTarget form(PolicyPath section, String part) {
+    return new EditTarget(EditorKind.FORM, section.text(), part, "");
   }
 
   /** A single key is edited on the form of its section. */
-  private static EditTarget forKey(String at, KeySchema schema) {
-    String above = EditablePolicy.parentPath(at);
-    Optional<String> part = above.isEmpty() ? Optional.of("framework") : partAt(above);
-    if (schema.kind() == Kind.TEXT_ONLY) {
-      return new EditTarget(EditorKind.TEXT_ONLY, at, "", "");
-    }
+  private static EditTarget forKey(PolicyPath at, KeySchema schema) {
+    PolicyPath section = at.parent();
+    Optional<String> part =
+        section.isRoot() ? Optional.of("framework") : KeySchema.at(section).part();
     if (part.isEmpty()) {
-      return new EditTarget(EditorKind.WORD, at, "", "");
+      return new EditTarget(EditorKind.WORD, at.text(), "", "");
     }
-    if (above.isEmpty() && schema.kind() == Kind.LABELS) {
-      return new EditTarget(EditorKind.LIST, at, "", "");
+    if (section.isRoot() && schema.kind() == Kind.LABELS) {
+      return new EditTarget(EditorKind.LIST, at.text(), "", "");
     }
-    return new EditTarget(EditorKind.FORM, above, part.get(), EditablePolicy.lastSegment(at));
-  }
-
-  private static Optional<String> partAt(String at) {
-    return SchemaNavigator.published()
-        .at(at)
-        .map(schema -> KeySchema.of(SchemaNavigator.published(), schema))
-        .flatMap(KeySchema::part);
+    return new EditTarget(EditorKind.FORM, section.text(), part.get(), at.key());
   }
 
   /**
    * Finds the sections that carry the rule. For {@code asks}, also looks under {@code must
    * contain}.
    */
-  private static List<String> carrying(EditablePolicy policy, String at, String rule) {
-    List<String> paths = policy.pathsWithRule(rule, at);
-    if (!paths.isEmpty()) {
-      return paths;
+  private static List<PolicyPath> carrying(EditablePolicy policy, PolicyPath at, String rule) {
+    List<PolicyPath> all = policy.pathsWithRule(rule);
+    List<PolicyPath> inside = all.stream().filter(path -> path.isWithin(at)).toList();
+    if (!inside.isEmpty()) {
+      return inside;
     }
-    String above = EditablePolicy.parentPath(at);
-    if (above.isEmpty()) {
+    if (at.parent().isRoot()) {
       return policy.ruleDefinitionPath(rule).stream().toList();
     }
-    return EditablePolicy.lastSegment(at).equals("asks")
-        ? policy.pathsWithRule(rule, EditablePolicy.childPath(above, "must contain"))
+    PolicyPath contents = at.parent().child("must contain");
+    return at.endsWith("asks")
+        ? all.stream().filter(path -> path.isWithin(contents)).toList()
         : List.of();
   }
 
   /** Targets the only member of a collection that carries the rule, otherwise the list. */
   private static EditTarget inCollection(
-      EditablePolicy policy, String at, String part, String rule) {
-    List<String> carrying = rule.isEmpty() ? List.of() : carrying(policy, at, rule);
+      EditablePolicy policy, PolicyPath at, String part, String rule) {
+    EditTarget list = new EditTarget(EditorKind.LIST, at.text(), part, "");
+    List<PolicyPath> carrying = rule.isEmpty() ? List.of() : carrying(policy, at, rule);
     if (carrying.size() == 1) {
-      String path = carrying.get(0);
-      return partAt(path)
-          .map(definitionName -> new EditTarget(EditorKind.FORM, path, definitionName, ""))
-          .orElse(new EditTarget(EditorKind.LIST, at, part, ""));
+      PolicyPath member = carrying.get(0);
+      return KeySchema.at(member).part().map(name -> form(member, name)).orElse(list);
     }
-    String above = EditablePolicy.parentPath(at);
-    boolean own =
-        EditablePolicy.lastSegment(at).equals("limits")
-            && LIMITS.stream().anyMatch(policy.keys(above)::containsKey)
-            && isInlineLimitOnly(policy, at, rule);
-    return own
-        ? new EditTarget(EditorKind.FORM, above, FormFieldFactory.LIMIT, "")
-        : new EditTarget(EditorKind.LIST, at, part, "");
+    boolean inline = at.endsWith("limits") && isInlineLimitOnly(policy.at(at.parent()), rule);
+    return inline ? form(at.parent(), FormFieldFactory.LIMIT) : list;
   }
 
   /**
    * Returns whether only the inline limit can be meant, because there is no list of limits or each
    * listed limit has its own rule.
    */
-  private static boolean isInlineLimitOnly(EditablePolicy policy, String limits, String rule) {
-    return policy
-        .layout()
-        .value(limits)
-        .map(
-            all ->
-                rule.equals(policy.keys(EditablePolicy.parentPath(limits)).get("rule"))
-                    && (all instanceof List<?> several ? several : List.of(all))
-                        .stream()
-                            .allMatch(
-                                limit ->
-                                    limit instanceof Map<?, ?> limitKeys
-                                        && limitKeys.containsKey("rule")))
-        .orElse(true);
+  private static boolean isInlineLimitOnly(PolicyNode step, String rule) {
+    boolean inline =
+        step.keys().stream()
+            .anyMatch(
+                key ->
+                    KeyGroup.TIME_LIMIT_SHAPES.contains(key)
+                        && !KeyGroup.WEEKDAY_LIMITS.contains(key));
+    boolean othersHaveOwnRules =
+        step.get("rule").is(rule)
+            && step.items("limits").stream().allMatch(limit -> limit.has("rule"));
+    return inline && (!step.has("limits") || othersHaveOwnRules);
   }
 
   /**
@@ -160,54 +130,47 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
    * list.
    */
   public static Optional<String> removablePath(
-      EditablePolicy policy, PolicyClause clause, PolicyStatement policyStatement) {
+      EditablePolicy policy, PolicyClause clause, PolicyStatement statement) {
     String rule = clause.rule().id().value();
-    EditTarget target = of(policy, policyStatement.at(), rule);
+    EditTarget target = of(policy, statement.at(), rule);
     Optional<String> whole =
         target.part.equals(FormFieldFactory.LIMIT)
-            ? InlineTimeLimit.pathIn(
-                    policy, target.at) // Only the limit is removed; the step remains.
-                .filter(path -> rule.equals(policy.keys(target.at).get("rule")))
+            ? target
+                .inlineLimitPath(policy) // Only the limit is removed; the step remains.
+                .filter(path -> policy.at(target.at).get("rule").is(rule))
             : Optional.of(target.at)
-                .filter(path -> target.look == EditorKind.FORM && target.focus.isEmpty())
+                .filter(path -> target.editor == EditorKind.FORM && target.focus.isEmpty())
                 .filter(
                     path -> !path.matches(COMPOSITE_SECTIONS) && policy.isCollectionMember(path));
     return whole.filter(
         at ->
             clause.statements().stream()
-                .filter(
-                    otherPolicyStatement ->
-                        otherPolicyStatement.at().equals(policyStatement.at())
-                            && mentions(policy, at, otherPolicyStatement))
+                .filter(other -> other.at().equals(statement.at()) && mentions(policy, at, other))
                 .findFirst() // Later sentences only add detail to the first.
-                .filter(policyStatement::equals)
+                .filter(statement::equals)
                 .isPresent());
   }
 
   /** Returns whether the sentence mentions the section by name; true if it has no name. */
-  private static boolean mentions(
-      EditablePolicy policy, String at, PolicyStatement policyStatement) {
-    return policy
-        .layout()
-        .value(at)
-        .flatMap(ReferenceOptions::title)
+  private static boolean mentions(EditablePolicy policy, String at, PolicyStatement statement) {
+    return SectionNames.title(policy.at(at))
         .map(
             name ->
-                policyStatement.topic().equals(name)
-                    || policyStatement.lines().anyMatch(line -> line.contains(name)))
+                statement.topic().equals(name)
+                    || statement.lines().anyMatch(line -> line.contains(name)))
         .orElse(true);
   }
 
   /** Returns the path that identifies this target without a rule, if it is a step's own limit. */
   public Optional<String> inlineLimitPath(EditablePolicy policy) {
     return part.equals(FormFieldFactory.LIMIT)
-        ? InlineTimeLimit.pathIn(policy, at)
+        ? InlineTimeLimit.pathIn(policy, PolicyPath.of(at)).map(PolicyPath::text)
         : Optional.empty();
   }
 
   /** Returns whether there is a form, so that the user need not edit YAML. */
   public boolean hasForm() {
-    return look != EditorKind.TEXT_ONLY;
+    return editor != EditorKind.TEXT_ONLY;
   }
 
   /** Returns the path whose form fixes an error. A missing part has a form of its own. */
@@ -219,7 +182,7 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
           case MISSING, NO_PARTS -> error.arguments().get(0);
           default -> "";
         };
-    String missing = EditablePolicy.childPath(at, key);
-    return !key.isEmpty() && partAt(missing).isPresent() ? missing : at;
+    PolicyPath missing = PolicyPath.of(at).child(key);
+    return !key.isEmpty() && KeySchema.at(missing).part().isPresent() ? missing.text() : at;
   }
 }

@@ -1,12 +1,12 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.candour.config.edit.YamlLayout;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /** A policy being edited: its YAML text, its layout and the names of the items in it. */
 public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions lexicon) {
@@ -16,35 +16,55 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
         .map(
             yamlLayout ->
                 new EditablePolicy(
-                    yaml,
-                    yamlLayout,
-                    new ReferenceOptions((Map<?, ?>) yamlLayout.value("").orElseThrow())));
+                    yaml, yamlLayout, new ReferenceOptions(yamlLayout.node(PolicyPath.ROOT))));
   }
 
-  /** Returns the entries of the section at a path; empty if it is absent or not a map. */
-  public Map<String, Object> keys(String at) {
-    Map<String, Object> keys = new LinkedHashMap<>();
-    if (layout.value(at).orElse("") instanceof Map<?, ?> section) {
-      section.forEach((key, value) -> keys.put((String) key, value));
-    }
-    return keys;
+  /** Returns the whole document, which is shared. Copy it before editing it. */
+  public PolicyNode root() {
+    return lexicon.root();
+  }
+
+  /** Returns a copy of the node at a path, which may be missing. */
+  public PolicyNode at(PolicyPath path) {
+    return layout.node(path);
+  }
+
+  public PolicyNode at(String path) {
+    return layout.node(path);
+  }
+
+  public boolean has(PolicyPath path) {
+    return layout.has(path.text());
+  }
+
+  /** Returns every path, in document order. */
+  public List<PolicyPath> paths() {
+    return layout.paths().stream().map(PolicyPath::of).toList();
+  }
+
+  /** Returns the id of the rule that a section defines or refers to. */
+  public Optional<String> ruleAt(PolicyPath section) {
+    return Optional.of(at(section.child("rule"))).filter(PolicyNode::isText).map(PolicyNode::text);
+  }
+
+  /** Returns the sections that define or refer to any rule. */
+  public List<PolicyPath> ruledSections() {
+    return layout.paths().stream()
+        .filter(path -> path.endsWith(".rule"))
+        .map(path -> PolicyPath.of(path).parent())
+        .toList();
   }
 
   /** Returns the path at which a rule is defined in full. */
-  public Optional<String> ruleDefinitionPath(String rule) {
-    return pathsWithRule(rule, "").stream()
-        .filter(path -> layout.has(EditablePolicy.childPath(path, "says")))
-        .findFirst();
+  public Optional<PolicyPath> ruleDefinitionPath(String rule) {
+    return pathsWithRule(rule).stream().filter(path -> has(path.child("says"))).findFirst();
   }
 
-  /** Returns the paths of the sections under {@code below} that define or refer to a rule. */
-  List<String> pathsWithRule(String rule, String below) {
+  /** Returns the sections that define or refer to a rule. */
+  public List<PolicyPath> pathsWithRule(String rule) {
     return layout.paths().stream()
-        .filter(path -> path.equals("rule") || path.endsWith(".rule"))
-        .filter(
-            path -> below.isEmpty() || path.startsWith(below + ".") || path.startsWith(below + "["))
-        .filter(path -> layout.value(path).equals(Optional.of(rule)))
-        .map(EditablePolicy::parentPath)
+        .filter(path -> (path.equals("rule") || path.endsWith(".rule")) && at(path).is(rule))
+        .map(path -> PolicyPath.of(path).parent())
         .toList();
   }
 
@@ -53,28 +73,22 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
    * written without a list.
    */
   public boolean isCollectionMember(String at) {
+    PolicyPath path = PolicyPath.of(at);
     boolean alone =
-        layout.value(at).filter(Map.class::isInstance).isPresent()
-            && lists(at, schema -> !schema.containsKey("additionalProperties"));
-    return alone
-        || (layout.has(at) && !parentPath(at).isEmpty() && lists(parentPath(at), schema -> true));
+        at(path).isMapping() && isCollection(path) && !FrameworkSchema.isKeyedById(path);
+    return alone || (has(path) && !path.parent().isRoot() && isCollection(path.parent()));
   }
 
   /** Returns the path of the last child of {@code at} that the older text does not have. */
   public Optional<String> lastAddedPath(String at, EditablePolicy older) {
-    return layout.paths().stream()
-        .filter(path -> !path.isEmpty() && parentPath(path).equals(at) && !older.layout.has(path))
-        .reduce((previous, next) -> next);
+    return paths().stream()
+        .filter(path -> path.parent().text().equals(at) && !older.has(path))
+        .reduce((previous, next) -> next)
+        .map(PolicyPath::text);
   }
 
-  private static boolean lists(String at, Predicate<Map<?, ?>> which) {
-    return SchemaNavigator.published()
-        .at(at)
-        .filter(which)
-        .filter(
-            schema ->
-                KeySchema.of(SchemaNavigator.published(), schema).kind() == FormField.Kind.PARTS)
-        .isPresent();
+  private static boolean isCollection(PolicyPath path) {
+    return KeySchema.at(path).kind() == FormField.Kind.PARTS;
   }
 
   /** Returns every rule id. */
@@ -88,54 +102,38 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
   }
 
   /** Returns a section's breadcrumb, such as "Review of a fall, Meeting". */
-  public String breadcrumb(String at) {
+  public String breadcrumb(PolicyPath section) {
     List<String> names = new ArrayList<>();
-    for (String path = at; !path.isEmpty(); path = parentPath(path)) {
-      layout
-          .value(path)
-          .flatMap(ReferenceOptions::title)
+    for (PolicyPath path : section.ancestry()) {
+      SectionNames.title(at(path))
           .filter(name -> !names.contains(name))
           .ifPresent(name -> names.add(0, name));
     }
     return String.join(", ", names);
   }
 
+  public String breadcrumb(String section) {
+    return breadcrumb(PolicyPath.of(section));
+  }
+
   /** Returns how a message refers to the node at a path: by its quoted name, or by its kind. */
   public String describe(String at) {
-    if (InlineTimeLimit.isAt(at)) {
-      return "this "
-          + PolicySectionActions.nameWithArticle(FormFieldFactory.LIMIT).replaceFirst("^an? ", "");
+    PolicyPath path = PolicyPath.of(at);
+    if (InlineTimeLimit.isAt(path)) {
+      return describeKind(FormFieldFactory.LIMIT);
     }
-    return layout
-        .value(at)
-        .flatMap(ReferenceOptions::name)
+    return SectionNames.name(at(path))
         .map(name -> "“" + name + "”")
-        .orElse(
-            PolicySectionActions.definitionName(at)
-                .map(
-                    part ->
-                        "this "
-                            + PolicySectionActions.nameWithArticle(part).replaceFirst("^an? ", ""))
-                .orElse("this"));
+        .or(() -> KeySchema.at(path).part().map(EditablePolicy::describeKind))
+        .orElse("this");
+  }
+
+  private static String describeKind(String part) {
+    return "this " + PolicySectionActions.nameWithArticle(part).replaceFirst("^an? ", "");
   }
 
   /** Returns the partnership's source documents, by the names that rules cite. */
   public List<PolicyFormOption> documents() {
-    return ReferenceOptions.keys(lexicon.root(), "documents").entrySet().stream()
-        .map(e -> new PolicyFormOption((String) e.getKey(), ReferenceOptions.name(e), ""))
-        .toList();
-  }
-
-  public static String parentPath(String path) {
-    int cut = Math.max(path.lastIndexOf('.'), path.endsWith("]") ? path.lastIndexOf('[') : -1);
-    return cut < 0 ? "" : path.substring(0, cut);
-  }
-
-  public static String lastSegment(String path) {
-    return path.substring(parentPath(path).length()).replaceFirst("^\\.", "");
-  }
-
-  static String childPath(String path, String key) {
-    return path.isEmpty() ? key : path + "." + key;
+    return root().get("documents").children().stream().map(PolicyFormOption::of).toList();
   }
 }

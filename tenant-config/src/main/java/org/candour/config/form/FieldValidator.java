@@ -15,6 +15,7 @@ import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.parser.InformalInputNormaliser;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * A submitted value that would make the policy invalid. Values are validated by applying them and
@@ -61,12 +62,12 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
     if (edits.isEmpty()) {
       return List.of();
     }
-    List<FrameworkError> after = frameworkErrors(YamlEdits.apply(form.text().yaml(), edits));
+    List<FrameworkError> after = frameworkErrors(YamlEdits.apply(form.policy().yaml(), edits));
     if (after.isEmpty()) {
       return List.of();
     }
     Set<ErrorKey> before = new HashSet<>();
-    frameworkErrors(form.text().yaml()).forEach(error -> before.add(ErrorKey.of(error)));
+    frameworkErrors(form.policy().yaml()).forEach(error -> before.add(ErrorKey.of(error)));
     List<FieldValidator> all = new ArrayList<>();
     for (FrameworkError error : after) {
       if (!before.contains(ErrorKey.of(error)) && !IGNORED_KINDS.contains(error.kind())) {
@@ -115,7 +116,7 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
         all.stream()
             .filter(fieldValidator -> fieldValidator.error().kind() != Kind.NOT_TOGETHER)
             .toList();
-    FormErrorFormatter formatter = FormErrorFormatter.of(form.text());
+    FormErrorFormatter formatter = FormErrorFormatter.of(form.policy());
     return (own.isEmpty() ? all : own)
         .stream().map(fieldValidator -> fieldValidator.errors(formatter)).distinct().toList();
   }
@@ -135,12 +136,12 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
   private static Optional<FieldValidator> at(
       PolicySectionForm form, PolicyFormSubmission submission, FrameworkError error) {
     String path = error.location().path();
-    String last = EditablePolicy.lastSegment(path.replaceFirst("(\\[\\d+])+$", ""));
+    String last = PolicyPath.of(path).withoutIndexes().key();
     if (RULE_FIELDS.containsKey(last)) {
       return Optional.of(new FieldValidator(RULE_FIELDS.get(last), false, error));
     }
-    return path.startsWith(form.at())
-        ? fieldFor(form, form.blanks(), submission, key(form, path, error))
+    return path.startsWith(form.at().text())
+        ? fieldFor(form, form.fields(), submission, key(form, path, error))
             .map(formField -> new FieldValidator(formField.name(), isTyped(formField), error))
         : Optional.empty();
   }
@@ -154,7 +155,7 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
    * arguments.
    */
   private static String key(PolicySectionForm form, String path, FrameworkError error) {
-    return SchemaNavigator.segments(path.substring(form.at().length())).stream()
+    return PolicyPath.of(path.substring(form.at().text().length())).segments().stream()
         .filter(step -> !step.isEmpty())
         .skip(form.adding() ? 1 : 0)
         .findFirst()
@@ -166,14 +167,14 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
   }
 
   private static Optional<FormField> fieldFor(
-      PolicySectionForm form, List<FormField> blanks, PolicyFormSubmission submission, String key) {
-    return blanks.stream()
+      PolicySectionForm form, List<FormField> fields, PolicyFormSubmission submission, String key) {
+    return fields.stream()
         .flatMap(
             field ->
                 field.kind() == FormField.Kind.WHICH
                     ? form
                         .selectedBranch(field, submission)
-                        .flatMap(branch -> fieldFor(form, branch.blanks(), submission, key))
+                        .flatMap(branch -> fieldFor(form, branch.fields(), submission, key))
                         .stream()
                     : Stream.of(field).filter(formField -> formField.key().equals(key)))
         .filter(formField -> !formField.kind().isOnSeparatePage())

@@ -7,35 +7,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.parser.InformalInputNormaliser;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.form.TextInput;
 
 /** Converts between document values and form field values. */
 final class FieldValueMapper {
-  /** The placeholder for a value that the field cannot represent and leaves unchanged. */
-  static final String AS_IT_IS = "as it is";
 
   private static final String UNIT = ".unit";
-  private static final List<String> UNITS =
-      List.of("working days", "days", "weeks", "months", "hours");
 
   private FieldValueMapper() {}
 
   /** Returns the form values for a document value. */
-  static List<String> toFormValues(FormField field, Object value) {
+  static List<String> toFormValues(FormField field, PolicyNode value) {
     return switch (field.kind()) {
-      case AMOUNT -> amount((String) value);
-      case LABELS -> ((Map<?, ?>) value).entrySet().stream().map(ReferenceOptions::name).toList();
+      case AMOUNT -> amount(value.text());
+      case LABELS -> value.children().stream().map(SectionNames::label).toList();
       case STEPS -> steps(value).toList();
       case LINES, NAMES, WORDS -> texts(value).toList();
       default ->
-          value instanceof Map<?, ?> map && map.get("answer") instanceof String question
-              ? List.of(DueDateVariants.ANSWER + question)
-              : List.of(value instanceof String text ? text : AS_IT_IS);
+          List.of(
+              value
+                  .findText("answer")
+                  .map(question -> DueDateVariants.ANSWER + question)
+                  .orElse(text(value)));
     };
   }
 
   /** Returns the form values by input name. */
-  static Map<String, List<String>> fields(FormField field, Object value) {
+  static Map<String, List<String>> fields(FormField field, PolicyNode value) {
     List<String> shown = toFormValues(field, value);
     return switch (field.kind()) {
       case AMOUNT ->
@@ -45,10 +44,12 @@ final class FieldValueMapper {
     };
   }
 
-  private static Stream<String> texts(Object value) {
-    return value instanceof List<?> items
-        ? items.stream().map(item -> item instanceof String text ? text : AS_IT_IS)
-        : Stream.of(value instanceof String text ? text : AS_IT_IS);
+  private static Stream<String> texts(PolicyNode value) {
+    return value.items().stream().map(FieldValueMapper::text);
+  }
+
+  private static String text(PolicyNode value) {
+    return value.isText() ? value.text() : FormField.AS_IT_IS;
   }
 
   /** Splits an amount into number and unit. Any other text is returned as written, with no unit. */
@@ -56,7 +57,7 @@ final class FieldValueMapper {
     int space = text.indexOf(' ');
     String unit = space < 0 ? "" : text.substring(space + 1);
     String plural = unit.endsWith("s") ? unit : unit + "s";
-    return text.matches("\\d+ .*") && UNITS.contains(plural)
+    return text.matches("\\d+ .*") && FormField.UNITS.contains(plural)
         ? List.of(text.substring(0, space), plural)
         : List.of(text, "");
   }
@@ -71,19 +72,20 @@ final class FieldValueMapper {
       return typed.matches("\\D.*") && number.matches("\\d.*") ? number : typed;
     }
     boolean singular = number.equals("1");
-    return unit.isEmpty()
-        ? number
-        : number + " " + (singular ? unit.substring(0, unit.length() - 1) : unit);
+    if (unit.isEmpty()) {
+      return number;
+    }
+    return number + " " + (singular ? unit.substring(0, unit.length() - 1) : unit);
   }
 
-  private static Stream<String> steps(Object value) {
-    if (value instanceof List<?> items) {
-      return items.stream().flatMap(FieldValueMapper::steps);
+  private static Stream<String> steps(PolicyNode value) {
+    if (value.isList()) {
+      return value.items().stream().flatMap(FieldValueMapper::steps);
     }
-    return value instanceof Map<?, ?> map
-        ? map.entrySet().stream()
-            .flatMap(e -> texts(e.getValue()).map(outcome -> e.getKey() + "=" + outcome))
-        : Stream.of((String) value);
+    return value.isText()
+        ? Stream.of(value.text())
+        : value.children().stream()
+            .flatMap(step -> texts(step).map(outcome -> step.key() + "=" + outcome));
   }
 
   /**
@@ -91,10 +93,10 @@ final class FieldValueMapper {
    * field keeps its previous value exactly.
    */
   static Optional<Object> read(
-      FormField field, PolicyFormSubmission submission, Optional<Object> before) {
+      FormField field, PolicyFormSubmission submission, PolicyNode before) {
     List<String> submitted = submittedValues(field, submission);
-    if (before.isPresent() && toFormValues(field, before.get()).equals(submitted)) {
-      return before;
+    if (before.exists() && toFormValues(field, before).equals(submitted)) {
+      return Optional.of(before.value());
     }
     if (submitted.isEmpty()) {
       return Optional.empty();
@@ -105,9 +107,7 @@ final class FieldValueMapper {
           case LABELS -> labels(submitted, before);
           case STEPS -> outcomes(submitted);
           case LINES, NAMES, WORDS ->
-              submitted.size() == 1 && !(before.orElse("") instanceof List<?>)
-                  ? submitted.get(0)
-                  : submitted;
+              submitted.size() == 1 && !before.isList() ? submitted.get(0) : submitted;
           case NAME ->
               field.key().equals("by") && submitted.get(0).startsWith(DueDateVariants.ANSWER)
                   ? Map.of("answer", submitted.get(0).substring(DueDateVariants.ANSWER.length()))
@@ -140,18 +140,16 @@ final class FieldValueMapper {
    * Maps option labels to ids. An option keeps its id if its label is unchanged or the number of
    * options is the same.
    */
-  private static Map<String, Object> labels(List<String> submitted, Optional<Object> before) {
-    Map<?, ?> old = before.map(previous -> (Map<?, ?>) previous).orElse(Map.of());
-    List<?> ids = List.copyOf(old.keySet());
+  private static Map<String, Object> labels(List<String> submitted, PolicyNode before) {
+    List<String> ids = before.keys();
     Map<String, Object> all = new LinkedHashMap<>();
     for (int i = 0; i < submitted.size(); i++) {
       String label = submitted.get(i);
       String id =
-          old.entrySet().stream()
-              .filter(e -> ReferenceOptions.name(e).equals(label))
-              .map(e -> (String) e.getKey())
+          ids.stream()
+              .filter(old -> SectionNames.label(before.get(old)).equals(label))
               .findFirst()
-              .orElse(submitted.size() == ids.size() ? (String) ids.get(i) : "");
+              .orElse(submitted.size() == ids.size() ? ids.get(i) : "");
       all.put(
           id.isEmpty() || all.containsKey(id) ? PolicyIdGenerator.of(label, all.keySet()) : id,
           label);

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -119,9 +121,10 @@ public final class FormErrorFormatter {
   /** Describes a location as the forms label it, such as "Panel: One from each of". */
   public static String describeLocation(EditablePolicy policy, String at) {
     String trail = policy.breadcrumb(at);
-    return policy.layout().value(at).flatMap(ReferenceOptions::title).isPresent()
-        ? trail
-        : (trail.isEmpty() ? "" : trail + ": ") + fieldLabel(at);
+    if (SectionNames.title(policy.at(at)).isPresent()) {
+      return trail;
+    }
+    return (trail.isEmpty() ? "" : trail + ": ") + fieldLabel(PolicyPath.of(at));
   }
 
   private String formatArgument(FrameworkError error, int argument) {
@@ -129,14 +132,13 @@ public final class FormErrorFormatter {
   }
 
   private static String fieldLabel(FrameworkError error) {
-    return fieldLabel(EditablePolicy.childPath(error.location().path(), error.arguments().get(0)));
+    return fieldLabel(PolicyPath.of(error.location().path()).child(error.arguments().get(0)));
   }
 
   /** Returns the form label of the key at a path. */
-  private static String fieldLabel(String at) {
-    return SchemaNavigator.published()
-        .at(at)
-        .flatMap(schema -> SchemaNavigator.text(schema, "title"))
-        .orElseGet(() -> ReferenceOptions.humanise(EditablePolicy.lastSegment(at)));
+  private static String fieldLabel(PolicyPath at) {
+    return FrameworkSchema.at(at)
+        .findText("title")
+        .orElseGet(() -> SectionNames.humanise(at.key()));
   }
 }

@@ -11,8 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.candour.config.form.FormField.Binding;
 import org.candour.config.form.FormField.Branch;
 import org.candour.config.form.FormField.Kind;
+import org.candour.config.form.FormField.Widget;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyNode;
+import org.candour.domain.rule.Sentence;
 
 /**
  * The form fields of a policy section, derived from the published schema alone. An if/then/else
@@ -25,6 +30,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
   /** The schema definition of a step's inline time limit, which has its own form. */
   static final String LIMIT = "limit keys";
 
+  private static final int MAX_RADIOS = 8;
   private static final String RULE = "rule keys";
   private static final Map<String, FormFieldFactory> CACHE = new ConcurrentHashMap<>();
 
@@ -34,8 +40,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
 
   /** Returns the fields for the named schema definition, cached. */
   static FormFieldFactory of(String part) {
-    return CACHE.computeIfAbsent(
-        part, name -> new SchemaWalker(SchemaNavigator.published()).fieldsOf(name));
+    return CACHE.computeIfAbsent(part, name -> new SchemaWalker().fieldsOf(name));
   }
 
   /** Returns the document keys that the fields can set, across all variants. */
@@ -43,7 +48,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
     Set<String> keys = new LinkedHashSet<>();
     for (FormField field : formFields) {
       if (field.kind() == Kind.WHICH) {
-        field.branches().forEach(branch -> keys.addAll(keys(branch.blanks())));
+        field.branches().forEach(branch -> keys.addAll(keys(branch.fields())));
       } else {
         keys.add(field.key());
       }
@@ -51,38 +56,33 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
     return keys;
   }
 
-  private record SchemaWalker(SchemaNavigator navigator, Set<String> needed, Set<String> seen) {
-    SchemaWalker(SchemaNavigator navigator) {
-      this(navigator, new HashSet<>(), new HashSet<>());
+  private record SchemaWalker(Set<String> requiredKeys, Set<String> seen) {
+    SchemaWalker() {
+      this(new HashSet<>(), new HashSet<>());
     }
 
     FormFieldFactory fieldsOf(String part) {
-      Map<String, FormField> blanks = new LinkedHashMap<>();
-      read(navigator.definition(part), "", blanks);
+      Map<String, FormField> fields = new LinkedHashMap<>();
+      read(FrameworkSchema.definition(part), "", fields);
       return new FormFieldFactory(
-          blanks.values().stream().map(DueDateVariants::expand).toList(),
+          fields.values().stream().map(DueDateVariants::expand).toList(),
           seen.contains(RULE),
-          needed.contains("rule"));
+          requiredKeys.contains("rule"));
     }
 
-    private void read(Map<?, ?> schema, String prefix, Map<String, FormField> into) {
-      needed.addAll(SchemaNavigator.texts(schema, "required"));
-      SchemaNavigator.keys(schema, "properties")
-          .ifPresent(
-              keys ->
-                  keys.forEach(
-                      (key, takes) -> {
-                        if (takes instanceof Map<?, ?> property
-                            && property.containsKey("description")) {
-                          into.putIfAbsent((String) key, field((String) key, property, prefix));
-                        }
-                      }));
-      Optional<String> ref = SchemaNavigator.ref(schema);
+    private void read(PolicyNode schema, String prefix, Map<String, FormField> into) {
+      requiredKeys.addAll(schema.texts("required"));
+      for (PolicyNode property : schema.get("properties").children()) {
+        if (property.has("description")) {
+          into.putIfAbsent(property.key(), field(property.key(), property, prefix));
+        }
+      }
+      Optional<String> ref = FrameworkSchema.ref(schema);
       ref.ifPresent(seen::add);
       ref.filter(name -> !name.equals(RULE))
-          .ifPresent(name -> read(navigator.definition(name), prefix, into));
-      SchemaNavigator.items(schema, "allOf").forEach(subschema -> read(subschema, prefix, into));
-      if (schema.containsKey("if")) {
+          .ifPresent(name -> read(FrameworkSchema.definition(name), prefix, into));
+      schema.items("allOf").forEach(subschema -> read(subschema, prefix, into));
+      if (schema.has("if")) {
         chain(schema, prefix, into);
       }
     }
@@ -91,69 +91,65 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
      * Converts an if/then/else. Variants that no single key distinguishes are shown together, and
      * validation reports any invalid combination.
      */
-    private void chain(Map<?, ?> schema, String prefix, Map<String, FormField> into) {
+    private void chain(PolicyNode schema, String prefix, Map<String, FormField> into) {
       Optional<String> first = discriminatorKey(schema);
-      if (schema.containsKey("x-flat")) { // The schema asks for one flat list of fields.
-        Set<String> before = Set.copyOf(needed);
+      if (schema.has("x-flat")) { // The schema asks for one flat list of fields.
+        Set<String> before = Set.copyOf(requiredKeys);
         Stream.of("then", "else")
-            .flatMap(key -> SchemaNavigator.keys(schema, key).stream())
+            .flatMap(key -> schema.findMapping(key).stream())
             .forEach(subschema -> read(subschema, prefix, into));
         into.replaceAll(
             (key, formField) -> before.contains(key) ? formField : formField.withRequired(false));
         return;
       }
       if (first.isEmpty()) {
-        Set<String> before = Set.copyOf(needed);
-        SchemaNavigator.keys(schema, "then")
-            .filter(then -> !SchemaNavigator.ref(then).equals(Optional.of(LIMIT)))
+        Set<String> before = Set.copyOf(requiredKeys);
+        schema
+            .findMapping("then")
+            .filter(then -> !FrameworkSchema.ref(then).equals(Optional.of(LIMIT)))
             .ifPresent(then -> read(then, prefix, into));
-        SchemaNavigator.keys(schema, "else").ifPresent(other -> read(other, prefix, into));
-        if (SchemaNavigator.keys(schema, "if").stream()
-            .anyMatch(test -> test.containsKey("properties"))) {
+        schema.findMapping("else").ifPresent(other -> read(other, prefix, into));
+        if (schema.get("if").has("properties")) {
           into.replaceAll(
               (key, formField) -> before.contains(key) ? formField : formField.withRequired(false));
         }
         return;
       }
       List<Branch> branches = new ArrayList<>();
-      Map<?, ?> here = schema;
-      while (here.containsKey("if") && discriminatorKey(here).isPresent()) {
+      PolicyNode here = schema;
+      while (here.has("if") && discriminatorKey(here).isPresent()) {
         String key = discriminatorKey(here).get();
         if (branches.stream().noneMatch(branch -> branch.key().equals(key))) {
-          branch(key, SchemaNavigator.keys(here, "then").orElseThrow(), prefix)
-              .ifPresent(branches::add);
+          branch(key, here.findMapping("then").orElseThrow(), prefix).ifPresent(branches::add);
         }
-        here = resolveRef(SchemaNavigator.keys(here, "else").orElse(Map.of()));
-        if (here.containsKey("properties") || here.containsKey("allOf")) {
+        here = resolveRef(here.get("else"));
+        if (here.has("properties") || here.has("allOf")) {
           break;
         }
       }
       branch("", here, prefix).ifPresent(branches::add);
       if (branches.size() < 2) { // With a single variant there is no choice to offer.
         branches.stream()
-            .flatMap(branch -> branch.blanks().stream())
+            .flatMap(branch -> branch.fields().stream())
             .forEach(formField -> into.putIfAbsent(formField.key(), formField));
         return;
       }
-      String label = SchemaNavigator.text(schema, "x-asks").orElse("What type is it?");
+      String label = schema.findText("x-asks").orElse("What type is it?");
       String name = name(prefix, "which-" + first.get());
+      boolean required =
+          branches.get(branches.size() - 1).fields().stream().anyMatch(FormField::required);
+      boolean primary =
+          branches.stream()
+              .flatMap(branch -> branch.fields().stream())
+              .anyMatch(FormField::primary);
       into.put(
           name,
-          new FormField(
-              name,
-              first.get(),
-              Kind.WHICH,
-              label,
-              "",
-              branches.get(branches.size() - 1).blanks().stream().anyMatch(FormField::needed),
-              branches.stream().flatMap(b -> b.blanks().stream()).anyMatch(FormField::first),
-              List.of(),
-              List.of(),
-              commonFirst(branches)));
+          FormField.oneOf(name, label, commonFirst(branches))
+              .boundTo(new Binding(first.get(), Kind.WHICH, required, primary, List.of())));
     }
 
-    private static List<FormField> keyFirst(String key, List<FormField> blanks) {
-      return blanks.stream()
+    private static List<FormField> keyFirst(String key, List<FormField> fields) {
+      return fields.stream()
           .sorted(
               (formField, other) ->
                   Boolean.compare(other.key().equals(key), formField.key().equals(key)))
@@ -167,19 +163,19 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       return all;
     }
 
-    private Map<?, ?> resolveRef(Map<?, ?> schema) {
-      return schema.size() == 1 && schema.containsKey("$ref")
-          ? navigator.definition(SchemaNavigator.ref(schema).orElseThrow())
+    private PolicyNode resolveRef(PolicyNode schema) {
+      return schema.keys().size() == 1 && schema.has("$ref")
+          ? FrameworkSchema.definition(FrameworkSchema.ref(schema).orElseThrow())
           : schema;
     }
 
-    private Optional<Branch> branch(String key, Map<?, ?> schema, String prefix) {
-      Map<String, FormField> blanks = new LinkedHashMap<>();
-      SchemaWalker own = new SchemaWalker(navigator);
-      own.read(schema, name(prefix, key.isEmpty() ? "else" : key), blanks);
+    private Optional<Branch> branch(String key, PolicyNode schema, String prefix) {
+      Map<String, FormField> fields = new LinkedHashMap<>();
+      SchemaWalker own = new SchemaWalker();
+      own.read(schema, name(prefix, key.isEmpty() ? "else" : key), fields);
       seen.addAll(own.seen);
       List<FormField> all =
-          blanks.values().stream()
+          fields.values().stream()
               .map(
                   formField ->
                       formField.key().equals(key) ? formField.withRequired(true) : formField)
@@ -193,58 +189,74 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
     }
 
     /** Returns a variant's label, which the schema gives on its distinguishing key. */
-    private String label(Map<?, ?> schema, List<FormField> blanks) {
-      return kind(schema, blanks.get(0).key()).orElse(blanks.get(0).label());
+    private String label(PolicyNode schema, List<FormField> fields) {
+      return kind(schema, fields.get(0).key()).orElse(fields.get(0).label());
     }
 
-    private Optional<String> kind(Map<?, ?> schema, String key) {
-      Optional<String> own =
-          SchemaNavigator.keys(schema, "properties")
-              .flatMap(keys -> SchemaNavigator.keys(keys, key))
-              .flatMap(takes -> SchemaNavigator.text(takes, "x-kind"));
-      return own.isPresent()
-          ? own
-          : Stream.of(
-                  SchemaNavigator.ref(schema).map(navigator::definition).stream(),
-                  Stream.of("then", "else").flatMap(k -> SchemaNavigator.keys(schema, k).stream()),
-                  SchemaNavigator.items(schema, "allOf").stream())
-              .flatMap(below -> below)
-              .flatMap(below -> kind(below, key).stream())
-              .findFirst();
+    private Optional<String> kind(PolicyNode schema, String key) {
+      Optional<String> own = schema.get("properties").get(key).findText("x-kind");
+      if (own.isPresent()) {
+        return own;
+      }
+      List<PolicyNode> subschemas = new ArrayList<>();
+      FrameworkSchema.ref(schema).map(FrameworkSchema::definition).ifPresent(subschemas::add);
+      Stream.of("then", "else", "allOf").map(schema::items).forEach(subschemas::addAll);
+      return subschemas.stream().flatMap(subschema -> kind(subschema, key).stream()).findFirst();
     }
 
     /** Returns the single key whose presence selects the variant. */
-    private static Optional<String> discriminatorKey(Map<?, ?> schema) {
-      Map<?, ?> test = SchemaNavigator.keys(schema, "if").orElse(Map.of());
-      List<String> required = SchemaNavigator.texts(test, "required");
-      return required.size() == 1 && !test.containsKey("properties")
+    private static Optional<String> discriminatorKey(PolicyNode schema) {
+      PolicyNode test = schema.get("if");
+      List<String> required = test.texts("required");
+      return required.size() == 1 && !test.has("properties")
           ? Optional.of(required.get(0))
           : Optional.empty();
     }
 
-    private FormField field(String key, Map<?, ?> schema, String prefix) {
-      KeySchema keySchema = KeySchema.of(navigator, schema);
-      Kind kind = schema.containsKey("title") ? keySchema.kind() : Kind.TEXT_ONLY;
-      return new FormField(
-          name(prefix, key),
-          key,
-          kind,
-          SchemaNavigator.text(schema, "title").orElse(ReferenceOptions.humanise(key)),
-          example(kind, schema),
-          needed.contains(key),
-          schema.containsKey("x-first"),
-          SchemaNavigator.texts(schema, "x-names"),
-          keySchema.words(),
-          List.of());
+    private FormField field(String key, PolicyNode schema, String prefix) {
+      KeySchema keySchema = KeySchema.of(schema);
+      Kind kind = schema.has("title") ? keySchema.kind() : Kind.TEXT_ONLY;
+      String label = schema.findText("title").orElse(SectionNames.humanise(key));
+      List<PolicyFormOption> keywords =
+          keySchema.words().stream()
+              .map(word -> new PolicyFormOption(word, Sentence.capitalise(word), ""))
+              .toList();
+      return FormField.of(widget(kind, keywords.size()), name(prefix, key), label, keywords)
+          .withHint(hint(kind, schema))
+          .boundTo(
+              new Binding(
+                  key,
+                  kind,
+                  requiredKeys.contains(key),
+                  schema.has("x-first"),
+                  schema.texts("x-names")));
+    }
+
+    private static Widget widget(Kind kind, int keywords) {
+      return switch (kind) {
+        case LINES, LABELS -> Widget.LINES;
+        case YES_NO, WORD -> keywords > MAX_RADIOS ? Widget.SELECT : Widget.RADIOS;
+        case WORDS, NAMES, STEPS -> Widget.BOXES;
+        case NAME -> Widget.SELECT;
+        case DAY -> Widget.DAY;
+        case AMOUNT -> Widget.AMOUNT;
+        default -> Widget.TEXT;
+      };
     }
 
     /** Returns a sample value for free-text fields. Structured inputs need none. */
-    private static String example(Kind kind, Map<?, ?> schema) {
-      return kind == Kind.TEXT || kind == Kind.LINES
-          ? SchemaNavigator.text(schema, "x-example")
-              .or(() -> SchemaNavigator.texts(schema, "examples").stream().findFirst())
-              .orElse("")
-          : "";
+    private static String hint(Kind kind, PolicyNode schema) {
+      if (kind != Kind.TEXT && kind != Kind.LINES) {
+        return "";
+      }
+      String example =
+          schema
+              .findText("x-example")
+              .or(() -> schema.texts("examples").stream().findFirst())
+              .orElse("");
+      return example.isEmpty() || example.startsWith("{")
+          ? ""
+          : "For example, " + example.replaceAll("^\\[|]$", "");
     }
 
     private static String name(String prefix, String key) {

@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Renames new items whose ids another user has concurrently given to items of a different kind.
@@ -34,23 +37,23 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
       return new IdCollisionResolver(mine, Map.of());
     }
     Optional<EditablePolicy> was = EditablePolicy.of(base);
-    Optional<EditablePolicy> editablePolicy = EditablePolicy.of(newest);
+    Optional<EditablePolicy> latest = EditablePolicy.of(newest);
     Optional<EditablePolicy> own = EditablePolicy.of(mine);
-    if (was.isEmpty() || editablePolicy.isEmpty() || own.isEmpty()) {
+    if (was.isEmpty() || latest.isEmpty() || own.isEmpty()) {
       return new IdCollisionResolver(mine, Map.of());
     }
-    Set<String> old = new HashSet<>(was.get().layout().paths());
+    Set<PolicyPath> old = new HashSet<>(was.get().paths());
     String changed = mine;
     Map<String, String> given = new HashMap<>();
-    List<String> paths = new ArrayList<>(own.get().layout().paths());
+    List<PolicyPath> paths = new ArrayList<>(own.get().paths());
     Collections.reverse(
         paths); // Rename children first, because their paths contain the parent's old id.
-    for (String path : paths) {
-      if (!old.contains(path) && isTaken(path, old, own.get(), editablePolicy.get())) {
-        String id = id(path, old, own.get(), editablePolicy.get());
+    for (PolicyPath path : paths) {
+      if (!old.contains(path) && isTaken(path, old, own.get(), latest.get())) {
+        String id = id(path, old, own.get(), latest.get());
         String renamed = rename(changed, path, id);
         if (!renamed.equals(changed)) {
-          given.put(EditablePolicy.lastSegment(path), id);
+          given.put(path.key(), id);
           changed = renamed;
         }
       }
@@ -72,13 +75,13 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
 
   /** Returns whether the id belongs to a different new item that only the other text has. */
   private static boolean isTaken(
-      String path, Set<String> old, EditablePolicy editablePolicy, EditablePolicy policy) {
-    String place = EditablePolicy.parentPath(path);
-    String id = EditablePolicy.lastSegment(path);
-    return policy.layout().paths().stream()
-        .filter(other -> other.endsWith("." + id) && !old.contains(other))
-        .filter(other -> !editablePolicy.layout().has(other))
-        .anyMatch(other -> IdNamespaces.mustDiffer(place, EditablePolicy.parentPath(other)));
+      PolicyPath path, Set<PolicyPath> old, EditablePolicy own, EditablePolicy policy) {
+    PolicyPath collection = path.parent();
+    String id = path.key();
+    return policy.paths().stream()
+        .filter(other -> other.endsWith(id) && !old.contains(other))
+        .filter(other -> !own.has(other))
+        .anyMatch(other -> IdNamespaces.mustDiffer(collection, other.parent()));
   }
 
   /**
@@ -86,27 +89,26 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
    * free one.
    */
   private static String id(
-      String path, Set<String> old, EditablePolicy editablePolicy, EditablePolicy policy) {
-    String place = EditablePolicy.parentPath(path);
-    Object value = editablePolicy.layout().value(path).orElseThrow();
-    Set<String> taken = new HashSet<>(IdNamespaces.taken(editablePolicy, place));
-    taken.addAll(IdNamespaces.taken(policy, place));
-    return policy.keys(place).entrySet().stream()
-        .filter(sibling -> !old.contains(EditablePolicy.childPath(place, sibling.getKey())))
-        .filter(sibling -> sibling.getValue().equals(value))
-        .map(Map.Entry::getKey)
+      PolicyPath path, Set<PolicyPath> old, EditablePolicy own, EditablePolicy policy) {
+    PolicyPath collection = path.parent();
+    PolicyNode value = own.at(path);
+    Set<String> taken = new HashSet<>(IdNamespaces.taken(own, collection));
+    taken.addAll(IdNamespaces.taken(policy, collection));
+    return policy.at(collection).children().stream()
+        .filter(sibling -> !old.contains(sibling.path()) && sibling.equals(value))
+        .map(PolicyNode::key)
         .findFirst()
-        .orElseGet(() -> PolicyIdGenerator.of(EditablePolicy.lastSegment(path), taken));
+        .orElseGet(() -> PolicyIdGenerator.of(path.key(), taken));
   }
 
   /**
    * Renames an item and all references to it. Returns the text unchanged if that would add errors.
    */
-  private static String rename(String yaml, String path, String id) {
+  private static String rename(String yaml, PolicyPath path, String id) {
     EditablePolicy policy = EditablePolicy.of(yaml).orElseThrow();
-    String was = EditablePolicy.lastSegment(path);
+    String was = path.key();
     List<YamlEdit> naming =
-        policy.layout().paths().stream()
+        policy.paths().stream()
             .filter(IdCollisionResolver::isReference)
             .flatMap(at -> rewriteReference(policy, at, was, id).stream())
             .toList();
@@ -114,31 +116,24 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
         EditablePolicy.of(YamlEdits.apply(yaml, naming))
             .orElseThrow()
             .layout()
-            .withKeyRenamed(path, id);
+            .withKeyRenamed(path.text(), id);
     return errorCount(renamed) > errorCount(yaml) ? yaml : renamed;
   }
 
   /** Returns whether the schema allows a reference at this path. */
-  private static boolean isReference(String at) {
-    return SchemaNavigator.published()
-        .at(at.replaceFirst("\\[\\d+]$", ""))
-        .filter(schema -> schema.containsKey("x-names"))
-        .isPresent();
+  private static boolean isReference(PolicyPath at) {
+    return FrameworkSchema.at(at.withoutLastIndex()).has("x-names");
   }
 
   /** Rewrites a reference, either bare ("hospital") or in a phrase ("chair of hospital"). */
   private static Optional<YamlEdit> rewriteReference(
-      EditablePolicy policy, String at, String was, String id) {
-    return policy
-        .layout()
-        .value(at)
-        .filter(String.class::isInstance)
-        .map(String.class::cast)
+      EditablePolicy policy, PolicyPath at, String was, String id) {
+    return Optional.of(policy.at(at).text())
         .filter(reference -> reference.equals(was) || reference.endsWith(" " + was))
         .map(
             reference ->
                 new YamlEdit.Put(
-                    at, reference.substring(0, reference.length() - was.length()) + id));
+                    at.text(), reference.substring(0, reference.length() - was.length()) + id));
   }
 
   private static int errorCount(String yaml) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Defines which kinds of item share an id namespace because a reference could mean either, such as
@@ -26,33 +27,31 @@ public final class IdNamespaces {
 
   private IdNamespaces() {}
 
-  private record DisjointPair(Pattern one, Pattern other) {
+  private record DisjointPair(Pattern first, Pattern other) {
     DisjointPair(String first, String other) {
       this(Pattern.compile(first), Pattern.compile(other));
     }
 
-    boolean matches(String here, String otherPath) {
-      return one.matcher(here).matches() && other.matcher(otherPath).matches();
+    boolean matches(PolicyPath here, PolicyPath otherPath) {
+      return first.matcher(here.text()).matches() && other.matcher(otherPath.text()).matches();
     }
   }
 
   /** Returns whether the collections at two paths must have distinct ids. */
-  static boolean mustDiffer(String here, String otherPath) {
+  static boolean mustDiffer(PolicyPath here, PolicyPath otherPath) {
     return !here.equals(otherPath)
         && ALL.stream()
-            .anyMatch(
-                disjointPair ->
-                    disjointPair.matches(here, otherPath) || disjointPair.matches(otherPath, here));
+            .anyMatch(pair -> pair.matches(here, otherPath) || pair.matches(otherPath, here));
   }
 
   /** Returns the ids that a new item in this collection cannot use. */
-  public static Set<String> taken(EditablePolicy policy, String at) {
-    Set<String> taken = new LinkedHashSet<>(policy.keys(at).keySet());
-    policy.layout().paths().stream()
-        .map(EditablePolicy::parentPath)
+  public static Set<String> taken(EditablePolicy policy, PolicyPath at) {
+    Set<String> taken = new LinkedHashSet<>(policy.at(at).keys());
+    policy.paths().stream()
+        .map(PolicyPath::parent)
         .distinct()
         .filter(otherPath -> mustDiffer(at, otherPath))
-        .forEach(otherPath -> taken.addAll(policy.keys(otherPath).keySet()));
+        .forEach(otherPath -> taken.addAll(policy.at(otherPath).keys()));
     return taken;
   }
 }

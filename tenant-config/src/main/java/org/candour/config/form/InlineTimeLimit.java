@@ -3,6 +3,8 @@ package org.candour.config.form;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * A time limit written inline among a step's other keys. It is addressed by the path of any of its
@@ -16,28 +18,30 @@ final class InlineTimeLimit {
   private InlineTimeLimit() {}
 
   /** Returns whether the path is a key of an inline limit. */
-  static boolean isAt(String at) {
-    return KEYS.contains(EditablePolicy.lastSegment(at)) && isStep(EditablePolicy.parentPath(at));
+  static boolean isAt(PolicyPath at) {
+    return KEYS.contains(at.key()) && isStep(at.parent());
   }
 
   /** Returns the path that addresses a step's inline limit; empty if it has none. */
-  static Optional<String> pathIn(EditablePolicy policy, String step) {
+  static Optional<PolicyPath> pathIn(EditablePolicy policy, PolicyPath step) {
     return isStep(step) ? keys(policy, step).stream().findFirst() : Optional.empty();
   }
 
   /** Expands a key of an inline limit to all of its keys. Any other path is returned alone. */
-  static List<String> paths(EditablePolicy policy, String at) {
-    return isAt(at) ? keys(policy, EditablePolicy.parentPath(at)) : List.of(at);
+  static List<PolicyPath> paths(EditablePolicy policy, PolicyPath at) {
+    return isAt(at) ? keys(policy, at.parent()) : List.of(at);
   }
 
-  private static List<String> keys(EditablePolicy policy, String step) {
-    return policy.keys(step).keySet().stream()
-        .filter(KEYS::contains)
-        .map(key -> EditablePolicy.childPath(step, key))
-        .toList();
+  private static List<PolicyPath> keys(EditablePolicy policy, PolicyPath step) {
+    return policy.at(step).keys().stream().filter(KEYS::contains).map(step::child).toList();
   }
 
-  private static boolean isStep(String at) {
-    return PolicySectionActions.definitionName(at).filter(STEPS::contains).isPresent();
+  private static boolean isStep(PolicyPath at) {
+    return KeySchema.at(at).part().filter(STEPS::contains).isPresent();
+  }
+
+  /** Returns the entries of a step that make up its inline limit. */
+  static PolicyNode in(PolicyNode step) {
+    return step.only(KEYS);
   }
 }

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.config.edit.YamlEdit;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * The form for a single named text, such as a document, a shared name or the partnership's term for
@@ -13,7 +15,7 @@ import org.candour.config.edit.YamlEdit;
  *
  * @param at its path, or that of the collection it is being added to
  */
-public record NamedTextForm(EditablePolicy text, String at, boolean adding)
+public record NamedTextForm(EditablePolicy policy, PolicyPath at, boolean adding)
     implements PolicyEditForm {
   /** The field for the text. */
   public static final String WORD = "word";
@@ -25,19 +27,18 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
 
   /** Returns whether the user supplies the key of a new entry. */
   public boolean asksForKey() {
-    return adding && USER_KEYED.contains(at);
+    return adding && USER_KEYED.contains(at.text());
   }
 
   /** Returns the field label, derived from the document key. */
   public String label() {
-    return adding ? "Name" : ReferenceOptions.humanise(EditablePolicy.lastSegment(at));
+    return adding ? "Name" : SectionNames.humanise(at.key());
   }
 
   @Override
   public Map<String, List<String>> currentValues() {
-    return text.layout().value(at).orElse("") instanceof String current && !adding
-        ? Map.of(WORD, List.of(current))
-        : Map.of();
+    PolicyNode current = policy.at(at);
+    return current.isText() && !adding ? Map.of(WORD, List.of(current.text())) : Map.of();
   }
 
   @Override
@@ -51,7 +52,7 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
     }
     if (asksForKey() && submission.text(KEY).isEmpty()) {
       errors.add(new PolicyFieldError(KEY, "Enter what it means"));
-    } else if (asksForKey() && text.keys(at).containsKey(submission.text(KEY))) {
+    } else if (asksForKey() && policy.at(at).has(submission.text(KEY))) {
       errors.add(new PolicyFieldError(KEY, "This already exists"));
     }
     return errors;
@@ -61,34 +62,32 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
   public List<YamlEdit> edits(PolicyFormSubmission submission) {
     String word = submission.text(WORD);
     if (!adding) {
-      return text.layout().value(at).equals(Optional.of(word))
-          ? List.of()
-          : List.of(
-              text.layout().has(at)
-                  ? new YamlEdit.Put(at, word)
-                  : new YamlEdit.Add(
-                      EditablePolicy.parentPath(at),
-                      Optional.of(EditablePolicy.lastSegment(at)),
-                      word));
+      return policy.at(at).is(word) ? List.of() : List.of(policy.layout().editToSet(at, word));
     }
     String key =
         asksForKey()
             ? submission.text(KEY)
-            : PolicyIdGenerator.of(word, IdNamespaces.taken(text, at));
+            : PolicyIdGenerator.of(word, IdNamespaces.taken(policy, at));
     return List.of(
-        text.layout().has(at)
-            ? new YamlEdit.Add(at, Optional.of(key), word)
-            : new YamlEdit.Add("", Optional.of(at), Map.of(key, word)));
+        policy.has(at)
+            ? new YamlEdit.Add(at.text(), Optional.of(key), word)
+            : new YamlEdit.Add("", Optional.of(at.text()), Map.of(key, word)));
+  }
+
+  @Override
+  public List<FormField> controls() {
+    FormField word = FormField.text(WORD, label());
+    return asksForKey() ? List.of(FormField.text(KEY, "What does it mean?"), word) : List.of(word);
   }
 
   private Optional<String> problem(String word) {
-    String collection = adding ? at : EditablePolicy.parentPath(at);
-    if (Set.of("tags", "outside").contains(collection)) {
+    PolicyPath collection = adding ? at : at.parent();
+    if (Set.of("tags", "outside").contains(collection.text())) {
       return NameValidator.problem(
           word,
-          text.keys(collection).entrySet().stream()
-              .filter(entry -> !at.equals(collection + "." + entry.getKey()))
-              .map(ReferenceOptions::name)
+          policy.at(collection).children().stream()
+              .filter(sibling -> !sibling.path().equals(at))
+              .map(SectionNames::label)
               .toList());
     }
     return SectionFormValidator.isInvalidName(word)

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.edit.YamlEdit;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * A source document that the policy does not list yet, entered on the form of a rule that cites it.
  * For a new partnership this is the only option.
  */
-public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) {
+public record NewSourceDocument(EditablePolicy policy, PolicyFormSubmission sent) {
   /** The option value for entering a new document. */
   public static final String OWN = "our own document";
 
@@ -47,8 +48,8 @@ public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) 
   private String key() {
     String plain = sent.text(NAME).replaceAll("[^\\p{L}\\p{N}’'()-]+", " ").strip();
     String key = plain.substring(0, Math.min(MAX_KEY_LENGTH, plain.length())).strip();
-    Map<String, Object> all = text.keys("documents");
-    for (int i = 2; all.containsKey(key) && !all.get(key).equals(description()); i++) {
+    PolicyNode all = policy.at("documents");
+    for (int i = 2; all.has(key) && !all.get(key).is(description()); i++) {
       key = key.replaceFirst("( \\d+)?$", " " + i);
     }
     return key;
@@ -56,19 +57,20 @@ public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) 
 
   /** Returns the submission with the new document's key as the selected document. */
   public PolicyFormSubmission withDocumentKey() {
-    String key = isSelected() ? key() : "";
-    return isSelected()
-        ? name -> name.equals(RuleForm.DOCUMENT) ? List.of(key) : sent.all(name)
-        : sent;
+    if (!isSelected()) {
+      return sent;
+    }
+    String key = key();
+    return name -> name.equals(RuleForm.DOCUMENT) ? List.of(key) : sent.all(name);
   }
 
   /** Returns the edits that add the document to the policy. */
   public List<YamlEdit> edits() {
-    if (!isSelected() || text.keys("documents").containsKey(key())) {
+    if (!isSelected() || policy.at("documents").has(key())) {
       return List.of();
     }
     return List.of(
-        text.layout().has("documents")
+        policy.layout().has("documents")
             ? new YamlEdit.Add("documents", Optional.of(key()), description())
             : new YamlEdit.Add("", Optional.of("documents"), Map.of(key(), description())));
   }

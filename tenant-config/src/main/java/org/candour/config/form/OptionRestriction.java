@@ -1,8 +1,6 @@
 package org.candour.config.form;
 
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * Keeps a duty to hold a review when an option is added to a decision. Where "no review" can be
@@ -19,24 +17,22 @@ public final class OptionRestriction {
   private OptionRestriction() {}
 
   /** Adds the restriction to a new option that ends the review or has a lesser category. */
-  public static void inherit(Collection<Object> existing, Map<String, Object> option) {
-    boolean lesser = "yes".equals(option.get("closes")) || option.containsKey("counts as");
-    if (!lesser || option.containsKey("reopens") || countsAs(option, STATUTORY_REVIEW)) {
+  public static void inherit(PolicyNode existing, PolicyNode option) {
+    boolean lesser = option.get("closes").is("yes") || option.has("counts as");
+    if (!lesser || option.has("reopens") || countsAs(option, STATUTORY_REVIEW)) {
       return;
     }
-    for (Object other : existing) {
-      if (other instanceof Map<?, ?> keys
-          && countsAs(keys, NO_REVIEW)
-          && keys.get("when") != null) {
-        if (option.putIfAbsent("when", keys.get("when")) == null && keys.get("rule") != null) {
-          option.putIfAbsent("rule", keys.get("rule"));
+    for (PolicyNode other : existing.children()) {
+      if (countsAs(other, NO_REVIEW) && other.has("when") && !option.has("when")) {
+        option.put("when", other.get("when"));
+        if (other.has("rule")) {
+          option.putIfAbsent("rule", other.get("rule"));
         }
       }
     }
   }
 
-  private static boolean countsAs(Map<?, ?> option, String category) {
-    Object categories = option.get("counts as");
-    return categories instanceof List<?> all ? all.contains(category) : category.equals(categories);
+  private static boolean countsAs(PolicyNode option, String category) {
+    return option.texts("counts as").contains(category);
   }
 }

@@ -83,9 +83,11 @@ public record ParsedDraft(
         : new FrameworkReader()
             .readUnvalidated(yaml, new ErrorCollector())
             .flatMap(
-                bare ->
-                    toPlainPolicy(bare.framework())
-                        .map(policy -> InvalidSectionMask.of(policy, bare.frameworkErrors())));
+                unvalidated ->
+                    toPlainPolicy(unvalidated.framework())
+                        .map(
+                            policy ->
+                                InvalidSectionMask.of(policy, unvalidated.frameworkErrors())));
   }
 
   /** A badly malformed framework cannot be rendered, so only its errors are shown. */

@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.FormField.Branch;
 import org.candour.config.form.FormField.Kind;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.CaseSubject;
 
 /**
@@ -23,12 +25,12 @@ import org.candour.domain.criteria.CaseSubject;
  * @param value its current entries
  */
 public record PolicySectionForm(
-    EditablePolicy text,
-    String at,
+    EditablePolicy policy,
+    PolicyPath at,
     String part,
     boolean adding,
-    Map<String, Object> value,
-    List<FormField> blanks,
+    PolicyNode value,
+    List<FormField> fields,
     Optional<RuleForm> rule)
     implements PolicyEditForm {
   /** The field that says whether a question must be answered. */
@@ -42,25 +44,25 @@ public record PolicySectionForm(
 
   /** Creates the form for editing the section at a path. */
   public static PolicySectionForm of(EditablePolicy policy, String at, String part) {
-    return form(policy, at, part, false, named(policy, at, part));
+    return form(policy, at, part, false, named(policy.at(at), part));
   }
 
   /** Creates the form for adding a section to the collection at a path. */
   public static PolicySectionForm adding(EditablePolicy policy, String at, String part) {
-    return form(policy, at, part, true, Map.of());
+    return form(policy, at, part, true, PolicyNode.empty());
   }
 
   private static PolicySectionForm form(
-      EditablePolicy policy, String at, String part, boolean adding, Map<String, Object> value) {
+      EditablePolicy policy, String at, String part, boolean adding, PolicyNode value) {
     FormFieldFactory fieldFactory = FormFieldFactory.of(part);
-    boolean fact = part.equals("question") && !adding && !value.containsKey("name");
+    boolean fact = part.equals("question") && !adding && !value.has("name");
     List<String> ofQuestion =
         fact
             ? FormFieldFactory.of("field keys").all().stream().map(FormField::name).toList()
             : List.of();
     return new PolicySectionForm(
         policy,
-        at,
+        PolicyPath.of(at),
         part,
         adding,
         value,
@@ -75,21 +77,22 @@ public record PolicySectionForm(
         Optional.of(
                 RuleForm.of(
                     policy,
-                    adding ? "" : at,
+                    adding ? PolicyPath.ROOT : PolicyPath.of(at),
                     fieldFactory.needsRule() && !SHORTHAND_KEYS.containsKey(part)))
             .filter(ruleForm -> fieldFactory.ruled() || part.equals(FormFieldFactory.LIMIT)));
   }
 
   /** Returns the section's entries, expanding the single-text shorthand. */
-  private static Map<String, Object> named(EditablePolicy policy, String at, String part) {
-    Object value = policy.layout().value(at).orElse("");
-    boolean isPlain =
-        value instanceof String shorthand
-            && !shorthand.isEmpty()
-            && !UNSET_KEYWORDS.contains(shorthand);
+  private static PolicyNode named(PolicyNode section, String part) {
+    boolean isPlain = !section.text().isEmpty() && !UNSET_KEYWORDS.contains(section.text());
     return isPlain && SHORTHAND_KEYS.containsKey(part)
-        ? Map.of(SHORTHAND_KEYS.get(part), value)
-        : policy.keys(at);
+        ? PolicyNode.empty().put(SHORTHAND_KEYS.get(part), section)
+        : section.orEmpty();
+  }
+
+  @Override
+  public List<FormField> controls() {
+    return new FieldOptions(this).resolve(fields);
   }
 
   @Override
@@ -97,13 +100,13 @@ public record PolicySectionForm(
     Map<String, List<String>> shown = new LinkedHashMap<>();
     rule.ifPresent(ruleForm -> shown.putAll(ruleForm.currentValues()));
     if (rule.filter(ruleForm -> ruleForm.id().isEmpty()).isPresent()) {
-      shown.putAll(RuleDefaults.source(text, at));
+      shown.putAll(RuleDefaults.source(policy, at));
       shown.put(RuleForm.LEVEL, List.of(RuleDefaults.level(part)));
     }
     if (isQuestion()) {
-      shown.put(REQUIRED, List.of(value.containsKey("rule") ? "yes" : "no"));
+      shown.put(REQUIRED, List.of(value.has("rule") ? "yes" : "no"));
     }
-    currentValues(blanks, shown);
+    currentValues(fields, shown);
     return QuorumInputMapper.toFormValues(this, shown);
   }
 
@@ -116,10 +119,10 @@ public record PolicySectionForm(
             .filter(
                 branch ->
                     !DueDateVariants.isVariant(branch)
-                        || !value.containsKey("by")
+                        || !value.has("by")
                         || DueDateVariants.matches(branch, value))
-            .forEach(branch -> currentValues(branch.blanks(), shown));
-      } else if (!field.kind().isOnSeparatePage() && value.containsKey(field.key())) {
+            .forEach(branch -> currentValues(branch.fields(), shown));
+      } else if (!field.kind().isOnSeparatePage() && value.has(field.key())) {
         shown.putAll(FieldValueMapper.fields(field, value.get(field.key())));
       }
     }
@@ -127,21 +130,19 @@ public record PolicySectionForm(
 
   @Override
   public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
-    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, submission);
+    PolicyFormSubmission converted = QuorumInputMapper.toPolicyValues(this, submission);
     List<PolicyFieldError> errors =
-        new ArrayList<>(new SectionFormValidator(this, policyFormSubmission).validate());
-    errors.addAll(QuorumInputMapper.validate(this, policyFormSubmission));
+        new ArrayList<>(new SectionFormValidator(this, converted).validate());
+    errors.addAll(QuorumInputMapper.validate(this, converted));
     return errors;
   }
 
   @Override
   public PolicyFormSubmission normalise(PolicyFormSubmission submission) {
-    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, submission);
+    PolicyFormSubmission converted = QuorumInputMapper.toPolicyValues(this, submission);
     return RuleDefaults.withSentence(
         this,
-        validate(policyFormSubmission).isEmpty()
-            ? policyFormSubmission
-            : FieldValidator.normalise(this, policyFormSubmission));
+        validate(converted).isEmpty() ? converted : FieldValidator.normalise(this, converted));
   }
 
   /**
@@ -149,12 +150,12 @@ public record PolicySectionForm(
    * only of that list. Saving it empty would be an error.
    */
   public Optional<String> firstItemPath() {
-    if (adding || text.layout().has(at) || blanks.size() != 1) {
+    if (adding || policy.has(at) || fields.size() != 1) {
       return Optional.empty();
     }
-    return Optional.of(blanks.get(0))
-        .filter(field -> field.needed() && field.kind() == Kind.PARTS)
-        .map(field -> EditablePolicy.childPath(at, field.key()));
+    return Optional.of(fields.get(0))
+        .filter(field -> field.required() && field.kind() == Kind.PARTS)
+        .map(field -> at.child(field.key()).text());
   }
 
   /** Returns whether the section is a question, which is required if it has a rule. */
@@ -168,41 +169,35 @@ public record PolicySectionForm(
       return submission.text(REQUIRED).equals("yes");
     }
     if (part.equals("chair")) { // A single role can be written without a rule.
-      Map<String, Object> now = new LinkedHashMap<>(value);
-      fill(blanks, submission, now);
-      return !now.keySet().equals(Set.of(shorthandKey()))
-          || !(text.layout().value(at).orElse(now) instanceof String);
+      PolicyNode now = value.copy();
+      fill(fields, submission, now);
+      return !staysShorthand(now);
     }
     return rule.filter(RuleForm::needed).isPresent();
   }
 
   /** Returns the edit that replaces a section, which may be missing, with its "not set" keyword. */
   public static Optional<YamlEdit> unset(EditablePolicy policy, String at) {
-    String parent = EditablePolicy.parentPath(at);
-    return unsetKeyword(at)
-        .filter(keyword -> !policy.keys(parent).isEmpty())
-        .map(
-            keyword ->
-                policy.layout().has(at)
-                    ? new YamlEdit.Put(at, keyword)
-                    : new YamlEdit.Add(
-                        parent, Optional.of(EditablePolicy.lastSegment(at)), keyword));
+    PolicyPath path = PolicyPath.of(at);
+    return unsetKeyword(path)
+        .filter(keyword -> policy.at(path.parent()).hasKeys())
+        .map(keyword -> policy.layout().editToSet(path, keyword));
   }
 
   /** Adds the parts that a new section must have but that its form does not ask for. */
-  private void addRequiredParts(Map<String, Object> now) {
+  private void addRequiredParts(PolicyNode now) {
     if (part.equals("body")) {
-      List.of("chair", "quorum", "decides by").forEach(key -> now.putIfAbsent(key, "not set"));
-    } else if (part.equals("review") && now.get("rule") instanceof String id) {
-      Map<String, Object> referral = new LinkedHashMap<>(Map.of("rule", id));
+      KeyGroup.BODY_SETTINGS.keys().forEach(key -> now.putIfAbsent(key, "not set"));
+    } else if (part.equals("review") && now.get("rule").isText()) {
+      PolicyNode referral = now.only(List.of("rule"));
       List<String> subject =
-          text.keys("facts").keySet().stream().filter(CaseSubject::identifies).toList();
-      if (!subject.isEmpty() && !"yes".equals(now.get("matter"))) {
+          policy.at("facts").keys().stream().filter(CaseSubject::identifies).toList();
+      if (!subject.isEmpty() && !now.get("matter").is("yes")) {
         referral.put("facts", subject);
       }
       now.putIfAbsent("referral", referral);
     } else if (part.equals("option")) {
-      OptionRestriction.inherit(text.keys(at).values(), now);
+      OptionRestriction.inherit(policy.at(at), now);
     }
   }
 
@@ -212,8 +207,8 @@ public record PolicySectionForm(
       return Optional.empty();
     }
     return part.equals(FormFieldFactory.LIMIT)
-        ? InlineTimeLimit.pathIn(text, at)
-        : Optional.of(at).filter(text::isCollectionMember);
+        ? InlineTimeLimit.pathIn(policy, at).map(PolicyPath::text)
+        : Optional.of(at.text()).filter(policy::isCollectionMember);
   }
 
   /** Returns the key that the single-text shorthand sets; empty if there is none. */
@@ -228,25 +223,23 @@ public record PolicySectionForm(
   }
 
   /** Returns the variant that the value currently has. The first variant is the default. */
-  public static Optional<Branch> currentBranch(FormField which, Map<?, ?> value) {
+  public static Optional<Branch> currentBranch(FormField which, PolicyNode value) {
     List<Branch> all = which.branches();
-    Optional<Branch> told =
+    Optional<Branch> selected =
         all.stream().skip(1).filter(branch -> DueDateVariants.matches(branch, value)).findFirst();
-    return told.isPresent() || value.isEmpty() ? told : Optional.of(all.get(0));
+    return selected.isPresent() || !value.hasKeys() ? selected : Optional.of(all.get(0));
   }
 
   @Override
   public List<YamlEdit> edits(PolicyFormSubmission typed) {
     PolicyFormSubmission submission = QuorumInputMapper.toPolicyValues(this, typed);
-    Map<String, Object> now = new LinkedHashMap<>(value);
-    fill(blanks, submission, now);
+    PolicyNode now = value.copy();
+    fill(fields, submission, now);
     List<YamlEdit> edits = new ArrayList<>();
-    NewSourceDocument own = new NewSourceDocument(text, submission);
-    if (isQuestion() && value.containsKey("rule") && submission.text(REQUIRED).equals("no")) {
-      now.keySet().removeAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
-      now.keySet()
-          .removeAll(Set.of("also carries", "must be", "unless answered", "newly required"));
-      edits.addAll(PolicySectionRemoval.keepRuleOf(text, at));
+    NewSourceDocument own = new NewSourceDocument(policy, submission);
+    if (isQuestion() && value.has("rule") && submission.text(REQUIRED).equals("no")) {
+      now.remove(KeyGroup.REQUIRED_QUESTION.keys());
+      edits.addAll(PolicySectionRemoval.keepRuleOf(policy, at));
     } else {
       rule.ifPresent(
           ruleForm ->
@@ -265,34 +258,31 @@ public record PolicySectionForm(
   }
 
   /** Returns the keyword that can replace the section, such as "not set". */
-  public static Optional<String> unsetKeyword(String at) {
-    return SchemaNavigator.published()
-        .at(at)
-        .flatMap(
-            schema ->
-                KeySchema.of(SchemaNavigator.published(), schema).plain().stream()
-                    .filter(UNSET_KEYWORDS::contains)
-                    .findFirst())
-        .or(() -> at.endsWith(".chair") ? Optional.of("not set") : Optional.empty());
+  public static Optional<String> unsetKeyword(PolicyPath at) {
+    return KeySchema.at(at).plain().stream()
+        .filter(UNSET_KEYWORDS::contains)
+        .findFirst()
+        .or(() -> at.endsWith("chair") ? Optional.of("not set") : Optional.empty());
   }
 
-  private List<YamlEdit> changed(Map<String, Object> now) {
-    Optional<Object> before = text.layout().value(at);
-    if (before.isEmpty()) {
-      return List.of(addWithParents(at, now));
+  private List<YamlEdit> changed(PolicyNode now) {
+    PolicyNode before = policy.at(at);
+    if (!before.exists()) {
+      return List.of(setWithParents(at, now));
     }
-    String alone = shorthandKey();
-    boolean isPlain = before.get() instanceof String && now.keySet().equals(Set.of(alone));
-    return YamlEdits.between(at, before.get(), isPlain ? now.getOrDefault(alone, "") : now);
+    return YamlEdits.between(before, staysShorthand(now) ? now.get(shorthandKey()) : now);
   }
 
-  private void fill(
-      List<FormField> formFields, PolicyFormSubmission submission, Map<String, Object> now) {
+  private boolean staysShorthand(PolicyNode now) {
+    return now.keys().equals(List.of(shorthandKey())) && policy.at(at).isText();
+  }
+
+  private void fill(List<FormField> formFields, PolicyFormSubmission submission, PolicyNode now) {
     for (FormField field : formFields) {
       if (field.kind() == Kind.WHICH) {
         selectedBranch(field, submission).ifPresent(branch -> fill(field, branch, submission, now));
       } else if (!field.kind().isOnSeparatePage()) {
-        FieldValueMapper.read(field, submission, Optional.ofNullable(value.get(field.key())))
+        FieldValueMapper.read(field, submission, value.get(field.key()))
             .ifPresentOrElse(answer -> now.put(field.key(), answer), () -> now.remove(field.key()));
       }
     }
@@ -300,83 +290,64 @@ public record PolicySectionForm(
 
   /** Applies the selected variant and removes the keys of the others. */
   private void fill(
-      FormField which, Branch branch, PolicyFormSubmission submission, Map<String, Object> now) {
-    Set<String> selectedKeys = FormFieldFactory.keys(branch.blanks());
+      FormField which, Branch branch, PolicyFormSubmission submission, PolicyNode now) {
+    Set<String> selectedKeys = FormFieldFactory.keys(branch.fields());
     which.branches().stream()
-        .flatMap(other -> FormFieldFactory.keys(other.blanks()).stream())
+        .flatMap(other -> FormFieldFactory.keys(other.fields()).stream())
         .filter(key -> !selectedKeys.contains(key))
         .forEach(now::remove);
-    fill(branch.blanks(), submission, now);
+    fill(branch.fields(), submission, now);
   }
 
   private void applyRule(
-      RuleForm ruleForm,
-      PolicyFormSubmission submission,
-      Map<String, Object> now,
-      List<YamlEdit> edits) {
+      RuleForm ruleForm, PolicyFormSubmission submission, PolicyNode now, List<YamlEdit> edits) {
     String same = submission.text(RuleForm.SAME);
     if (!same.isEmpty()) {
       now.put("rule", same);
     } else if (ruleForm.id().isEmpty() && ruleForm.hasText()) {
-      now.put("rule", PolicyIdGenerator.rule(RuleDefaults.series(text, at), text.rules()));
-      now.putAll(ruleForm.keys(Map.of()));
-    } else if (now.containsKey("says")) {
-      Map<String, Object> keys = ruleForm.keys(now);
-      now.clear();
-      now.putAll(keys);
+      now.put("rule", PolicyIdGenerator.rule(RuleDefaults.series(policy, at), policy.rules()));
+      now.putAll(ruleForm.writeTo(PolicyNode.empty()));
+    } else if (now.has("says")) {
+      ruleForm.writeTo(now);
       if (!ruleForm.twin().isEmpty() && !submission.text(RuleForm.NUMBER).isEmpty()) {
-        now.put("rule", PolicyIdGenerator.rule(ruleForm.id(), text.rules()));
+        now.put("rule", PolicyIdGenerator.rule(ruleForm.id(), policy.rules()));
       }
     } else {
-      edits.addAll(ruleForm.editsToDefinition(text, at));
+      edits.addAll(ruleForm.editsToDefinition(policy, at));
     }
   }
 
-  private YamlEdit added(Map<String, Object> now) {
-    Object into = text.layout().value(at).orElse("");
-    boolean listed = SchemaNavigator.published().at(at).map(schema -> !named(schema)).orElse(false);
-    if (listed) {
-      return into instanceof List<?>
-          ? new YamlEdit.Add(at, Optional.empty(), now)
-          : into instanceof Map<?, ?> one
-              ? new YamlEdit.Put(at, List.of(one, now))
-              : into(List.of(now));
+  private YamlEdit added(PolicyNode now) {
+    PolicyNode collection = policy.at(at);
+    if (FrameworkSchema.at(at).exists() && !FrameworkSchema.isKeyedById(at)) {
+      if (collection.isList()) {
+        return new YamlEdit.Add(at.text(), Optional.empty(), now);
+      }
+      return setWithParents(at, collection.isMapping() ? List.of(collection, now) : List.of(now));
     }
     String id =
-        PolicyIdGenerator.of(
-            ReferenceOptions.name(now).orElse("new"), IdNamespaces.taken(text, at));
-    return into instanceof Map<?, ?>
-        ? new YamlEdit.Add(at, Optional.of(id), now)
-        : into(Map.of(id, now));
+        PolicyIdGenerator.of(SectionNames.name(now).orElse("new"), IdNamespaces.taken(policy, at));
+    return collection.isMapping()
+        ? new YamlEdit.Add(at.text(), Optional.of(id), now)
+        : setWithParents(at, PolicyNode.empty().put(id, now));
   }
 
-  private YamlEdit into(Object all) {
-    return text.layout().has(at) ? new YamlEdit.Put(at, all) : addWithParents(at, all);
-  }
-
-  /** Adds a value at a new path, creating any missing parents. */
-  private YamlEdit addWithParents(String path, Object value) {
-    String above = EditablePolicy.parentPath(path);
-    return above.isEmpty() || text.layout().has(above)
-        ? new YamlEdit.Add(above, Optional.of(EditablePolicy.lastSegment(path)), value)
-        : addWithParents(above, newParent(above, EditablePolicy.lastSegment(path), value));
+  /** Sets the value at a path, creating any missing parents. */
+  private YamlEdit setWithParents(PolicyPath path, Object child) {
+    return policy.has(path) || policy.has(path.parent())
+        ? policy.layout().editToSet(path, child)
+        : setWithParents(path.parent(), newParent(path.parent()).put(path.key(), child));
   }
 
   /** A parent that must have a rule shares the rule of the nearest section above it. */
-  private Map<String, Object> newParent(String path, String key, Object value) {
-    Map<String, Object> parent = new LinkedHashMap<>();
-    if (SchemaNavigator.published().requires(path, "rule")) {
-      Stream.iterate(path, above -> !above.isEmpty(), EditablePolicy::parentPath)
-          .map(above -> text.keys(above).get("rule"))
-          .filter(Objects::nonNull)
+  private PolicyNode newParent(PolicyPath path) {
+    PolicyNode parent = PolicyNode.empty();
+    if (FrameworkSchema.requires(path, "rule")) {
+      path.ancestry().stream()
+          .flatMap(above -> policy.ruleAt(above).stream())
           .findFirst()
           .ifPresent(id -> parent.put("rule", id));
     }
-    parent.put(key, value);
     return parent;
-  }
-
-  private static boolean named(Map<?, ?> schema) {
-    return schema.containsKey("additionalProperties");
   }
 }

@@ -1,20 +1,22 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.config.form.FormField.Kind;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
+import org.candour.domain.rule.Sentence;
 
 /**
  * The sections in one collection, listed for the user to choose from.
  *
  * @param title the heading
- * @param what the name of a new item, such as "a seat"; empty if none can be added
+ * @param itemName the name of a new item, such as "a seat"; empty if none can be added
  */
-public record PolicySectionList(String title, List<Line> lines, String what) {
+public record PolicySectionList(String title, List<Line> lines, String itemName) {
   private static final int MAX_SUMMARY_LENGTH = 160;
 
   /**
@@ -34,83 +36,62 @@ public record PolicySectionList(String title, List<Line> lines, String what) {
     if (at.isEmpty()) {
       return topLevel();
     }
-    SchemaNavigator navigator = SchemaNavigator.published();
-    Map<?, ?> schema = navigator.at(at).orElse(Map.of());
-    KeySchema keySchema = KeySchema.of(navigator, schema);
-    String title =
-        SchemaNavigator.text(schema, "title")
-            .orElse(ReferenceOptions.humanise(EditablePolicy.lastSegment(at)));
-    String what = keySchema.part().map(PolicySectionActions::nameWithArticle).orElse("one more");
-    Object value = policy.layout().value(at).orElse(List.of());
+    PolicyPath path = PolicyPath.of(at);
+    PolicyNode schema = FrameworkSchema.at(path);
+    PolicyNode collection = policy.at(path);
     List<Line> lines = new ArrayList<>();
-    if (EditablePolicy.lastSegment(at).equals("limits")) {
-      String step = EditablePolicy.parentPath(at);
-      InlineTimeLimit.pathIn(policy, step)
-          .ifPresent(own -> lines.add(line(policy, own, limit(policy, own), "", false)));
+    if (path.endsWith("limits")) {
+      PolicyNode limit = InlineTimeLimit.in(policy.at(path.parent()));
+      InlineTimeLimit.pathIn(policy, path.parent())
+          .ifPresent(own -> lines.add(line(policy, PolicyNode.of(own, limit), "", false)));
     }
-    if (value instanceof List<?> items) {
-      for (int i = 0; i < items.size(); i++) {
-        lines.add(line(policy, at + "[" + i + "]", items.get(i), "", false));
-      }
-    } else if (value instanceof Map<?, ?> map && schema.containsKey("additionalProperties")) {
-      map.forEach(
-          (key, member) -> lines.add(line(policy, at + "." + key, member, (String) key, false)));
-    } else if (value instanceof Map<?, ?> soleMember) {
-      lines.add(line(policy, at, soleMember, "", true));
+    if (collection.isList()) {
+      collection.items().forEach(item -> lines.add(line(policy, item, "", false)));
+    } else if (FrameworkSchema.isKeyedById(path)) {
+      collection.children().forEach(member -> lines.add(line(policy, member, member.key(), false)));
+    } else if (collection.isMapping()) {
+      lines.add(line(policy, collection, "", true));
     }
-    return new PolicySectionList(title, lines, what);
-  }
-
-  /** Returns the entries of a step's inline time limit. */
-  private static Map<String, Object> limit(EditablePolicy policy, String own) {
-    Map<String, Object> keys = new LinkedHashMap<>(policy.keys(EditablePolicy.parentPath(own)));
-    keys.keySet()
-        .retainAll(
-            InlineTimeLimit.paths(policy, own).stream().map(EditablePolicy::lastSegment).toList());
-    return keys;
+    return new PolicySectionList(
+        schema.findText("title").orElse(SectionNames.humanise(path.key())),
+        lines,
+        KeySchema.of(schema).part().map(PolicySectionActions::nameWithArticle).orElse("one more"));
   }
 
   private static PolicySectionList topLevel() {
     List<Line> lines =
         FormFieldFactory.of("framework").all().stream()
-            .filter(field -> field.first() && field.kind() != Kind.TEXT_ONLY)
+            .filter(field -> field.primary() && field.kind() != Kind.TEXT_ONLY)
             .map(field -> new Line(field.key(), field.label(), "", false, false))
             .toList();
     return new PolicySectionList("Names and lists", lines, "");
   }
 
-  private static Line line(
-      EditablePolicy policy, String at, Object section, String key, boolean alone) {
-    Optional<String> name = ReferenceOptions.name(section);
+  private static Line line(EditablePolicy policy, PolicyNode section, String key, boolean alone) {
+    Optional<String> name = SectionNames.name(section);
     String summary = summarise(policy, section);
     return new Line(
-        at,
-        name.orElse(key.isEmpty() ? summary : ReferenceOptions.humanise(key)),
+        section.path().text(),
+        name.orElse(key.isEmpty() ? summary : SectionNames.humanise(key)),
         name.isEmpty() ? "" : summary,
         alone,
         true);
   }
 
   /** Summarises a section, with display names in place of ids. */
-  private static String summarise(EditablePolicy policy, Object section) {
-    if (!(section instanceof Map<?, ?> map)) {
-      return "";
-    }
+  private static String summarise(EditablePolicy policy, PolicyNode section) {
     String summary =
-        map.entrySet().stream()
-            .filter(e -> e.getValue() instanceof String && !OMITTED_KEYS.contains(e.getKey()))
+        section.children().stream()
+            .filter(child -> child.isText() && !OMITTED_KEYS.contains(child.key()))
             .map(
-                e ->
-                    e.getKey()
+                child ->
+                    child.key()
                         + " "
-                        + policy
-                            .lexicon()
-                            .displayName((String) e.getValue())
-                            .orElse((String) e.getValue()))
+                        + policy.lexicon().displayName(child.text()).orElse(child.text()))
             .collect(Collectors.joining(", "));
     return summary.length() > MAX_SUMMARY_LENGTH
         ? summary.substring(0, MAX_SUMMARY_LENGTH) + "…"
-        : ReferenceOptions.capitalise(summary);
+        : Sentence.capitalise(summary);
   }
 
   private static final List<String> OMITTED_KEYS =

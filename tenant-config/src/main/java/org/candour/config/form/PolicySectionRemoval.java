@@ -2,13 +2,14 @@ package org.candour.config.form;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * The effect of removing a section. Rules that it defines and that other sections use move to
@@ -24,8 +25,6 @@ public record PolicySectionRemoval(
     List<String> kept,
     List<FrameworkError> named,
     List<String> notes) {
-  public static final Set<String> RULE_DEFINITION_KEYS =
-      Set.of("rule", "says", "cites", "level", "assumed", "set aside by");
 
   public PolicySectionRemoval {
     edits = List.copyOf(edits);
@@ -36,22 +35,16 @@ public record PolicySectionRemoval(
 
   /** Computes the removal of the section at a path. */
   public static PolicySectionRemoval of(EditablePolicy policy, String at) {
-    List<String> removedPaths = InlineTimeLimit.paths(policy, at);
-    List<Map<String, Object>> orphans = new ArrayList<>();
-    for (String path : policy.layout().paths()) {
-      if (within(path, removedPaths) && policy.keys(path).get("rule") instanceof String rule) {
-        Map<String, Object> keys = policy.keys(path);
-        boolean elsewhere =
-            policy.pathsWithRule(rule, "").stream()
-                .anyMatch(userPath -> !within(userPath, removedPaths));
-        if (keys.containsKey("says") && elsewhere) {
-          keys.keySet().retainAll(RULE_DEFINITION_KEYS);
-          orphans.add(keys);
-        }
-      }
-    }
+    List<PolicyPath> removedPaths = InlineTimeLimit.paths(policy, PolicyPath.of(at));
+    List<PolicyNode> orphans =
+        removedPaths.stream()
+            .flatMap(path -> policy.at(path).descendants())
+            .filter(section -> section.has("says") && section.get("rule").isText())
+            .filter(section -> isUsedOutside(policy, section.text("rule"), removedPaths))
+            .map(section -> section.only(KeyGroup.RULE_DEFINITION.keys()))
+            .toList();
     List<YamlEdit> edits = new ArrayList<>();
-    removedPaths.forEach(path -> edits.add(new YamlEdit.Remove(path)));
+    removedPaths.forEach(path -> edits.add(new YamlEdit.Remove(path.text())));
     if (!orphans.isEmpty()) {
       edits.addAll(0, addToRules(policy, orphans));
     }
@@ -65,27 +58,23 @@ public record PolicySectionRemoval(
         ParsedDraft.of(without, UploadContext.unknown()).frameworkErrors().stream()
             .filter(frameworkError -> before.stream().noneMatch(old -> same(old, frameworkError)))
             .toList(),
-        removedPaths.stream().flatMap(path -> notes(policy, path).stream()).toList());
+        removedPaths.stream().flatMap(path -> notes(policy, path.text()).stream()).toList());
   }
 
   /** Returns the edits that keep a section's rule for the other sections that use it. */
-  public static List<YamlEdit> keepRuleOf(EditablePolicy policy, String at) {
-    Map<String, Object> keys = policy.keys(at);
-    keys.keySet().retainAll(RULE_DEFINITION_KEYS);
-    return keys.containsKey("says")
-            && keys.get("rule") instanceof String rule
-            && policy.pathsWithRule(rule, "").size() > 1
-        ? addToRules(policy, List.of(keys))
-        : List.of();
+  public static List<YamlEdit> keepRuleOf(EditablePolicy policy, PolicyPath at) {
+    PolicyNode rule = policy.at(at).only(KeyGroup.RULE_DEFINITION.keys());
+    boolean shared = rule.has("says") && policy.pathsWithRule(rule.text("rule")).size() > 1;
+    return shared ? addToRules(policy, List.of(rule)) : List.of();
   }
 
-  static List<YamlEdit> addToRules(EditablePolicy policy, List<Map<String, Object>> rules) {
-    Optional<Object> existing = policy.layout().value("rules");
-    if (existing.isEmpty()) {
+  static List<YamlEdit> addToRules(EditablePolicy policy, List<PolicyNode> rules) {
+    PolicyNode existing = policy.at("rules");
+    if (!existing.exists()) {
       return List.of(new YamlEdit.Add("", Optional.of("rules"), rules));
     }
-    if (existing.get() instanceof Map<?, ?> soleRule) {
-      List<Object> all = new ArrayList<>(List.of(soleRule));
+    if (existing.isMapping()) {
+      List<Object> all = new ArrayList<>(existing.items());
       all.addAll(rules);
       return List.of(new YamlEdit.Put("rules", all));
     }
@@ -99,9 +88,10 @@ public record PolicySectionRemoval(
         && frameworkError.arguments().equals(other.arguments());
   }
 
-  private static boolean within(String path, List<String> gone) {
-    return gone.stream()
-        .anyMatch(at -> path.equals(at) || path.startsWith(at + ".") || path.startsWith(at + "["));
+  private static boolean isUsedOutside(
+      EditablePolicy policy, String rule, List<PolicyPath> removed) {
+    return policy.pathsWithRule(rule).stream()
+        .anyMatch(path -> removed.stream().noneMatch(path::isWithin));
   }
 
   private static List<String> notes(EditablePolicy policy, String at) {

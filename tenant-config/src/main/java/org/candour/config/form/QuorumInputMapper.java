@@ -82,10 +82,9 @@ final class QuorumInputMapper {
   }
 
   private static boolean isOfSeats(PolicySectionForm form, String of) {
-    return form.blanks().stream()
+    return form.fields().stream()
         .filter(field -> field.name().equals(OF_SEATS))
-        .flatMap(
-            field -> form.text().lexicon().options(field.names(), form.at(), form.value()).stream())
+        .flatMap(field -> new FieldOptions(form).of(field).stream())
         .anyMatch(option -> option.value().equals(of));
   }
 }

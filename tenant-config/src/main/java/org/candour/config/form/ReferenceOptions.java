@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import org.candour.config.schema.FrameworkSchema;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
+import org.candour.domain.rule.Sentence;
 
 /**
  * The items in a document that a form can offer as options, by display name, so that users need not
@@ -17,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the whole document
  */
-public record ReferenceOptions(Map<?, ?> root) {
+public record ReferenceOptions(PolicyNode root) {
   private static final String REFERRAL = "referral";
 
   private static final Map<String, String> GROUP_LABELS =
@@ -34,8 +38,8 @@ public record ReferenceOptions(Map<?, ?> root) {
           "appointment asks", "Declarations");
 
   /** Returns the options of the given kinds that the section at this path may refer to. */
-  public List<PolicyFormOption> options(List<String> kinds, String at, Map<?, ?> part) {
-    List<PolicyFormOption> all = kinds.stream().flatMap(kind -> options(kind, at, part)).toList();
+  public List<PolicyFormOption> options(List<String> kinds, PolicyPath at, PolicyNode part) {
+    List<PolicyFormOption> all = kinds.stream().flatMap(kind -> ofKind(kind, at, part)).toList();
     Map<String, Long> uses =
         all.stream()
             .collect(
@@ -50,6 +54,11 @@ public record ReferenceOptions(Map<?, ?> root) {
         .toList();
   }
 
+  /** Returns the options of kinds that are the same throughout the policy. */
+  public List<PolicyFormOption> options(String... kinds) {
+    return options(List.of(kinds), PolicyPath.ROOT, PolicyNode.MISSING);
+  }
+
   /** Tells an organisation from the type of organisation that has the same name. */
   private static PolicyFormOption qualified(PolicyFormOption option) {
     return option.group().equals(GROUP_LABELS.get("tags"))
@@ -60,44 +69,34 @@ public record ReferenceOptions(Map<?, ?> root) {
 
   /** Returns the usual categories of review, and any others that the policy uses. */
   private Stream<PolicyFormOption> concepts() {
-    return Stream.concat(
-            SchemaNavigator.published().at("reviews.any.concept").stream()
-                .flatMap(schema -> SchemaNavigator.texts(schema, "x-options").stream()),
-            keys(root, "reviews").values().stream()
-                .flatMap(
-                    review ->
-                        review instanceof Map<?, ?> map
-                                && map.get("concept") instanceof String concept
-                            ? Stream.of(concept)
-                            : Stream.empty()))
+    List<String> concepts =
+        new ArrayList<>(
+            FrameworkSchema.at(PolicyPath.of("reviews.any.concept")).texts("x-options"));
+    members("reviews").forEach(review -> review.findText("concept").ifPresent(concepts::add));
+    return concepts.stream()
         .distinct()
-        .map(concept -> new PolicyFormOption(concept, capitalise(concept), ""));
+        .map(concept -> new PolicyFormOption(concept, Sentence.capitalise(concept), ""));
+  }
+
+  private Stream<PolicyNode> members(String collection) {
+    return root.get(collection).children().stream();
   }
 
   /** Returns the questions of a review whose date can be a deadline. */
-  private Stream<PolicyFormOption> dateQuestions(String at, Map<?, ?> part) {
-    List<String> path = SchemaNavigator.segments(at);
-    Map<?, ?> review = path.size() > 1 ? part(keys(root, "reviews"), path.get(1)) : Map.of();
-    return Stream.<Object>concat(
-            Stream.of(keys(review, "referral")), steps(at, part).values().stream())
-        .flatMap(
-            form ->
-                form instanceof Map<?, ?> map
-                    ? keys(map, "asks").entrySet().stream()
-                    : Stream.<Map.Entry<?, ?>>empty())
-        .filter(
-            question ->
-                question.getValue() instanceof Map<?, ?> map
-                    && takes(map).equals("date")
-                    && "no".equals(map.get("personal")))
+  private Stream<PolicyFormOption> dateQuestions(PolicyPath at, PolicyNode part) {
+    List<String> path = at.segments();
+    PolicyNode review = path.size() > 1 ? root.get("reviews").get(path.get(1)) : PolicyNode.MISSING;
+    return Stream.concat(Stream.of(review.get(REFERRAL)), steps(at, part).children().stream())
+        .flatMap(form -> form.get("asks").children().stream())
+        .filter(question -> question.get("takes").is("date") && question.get("personal").is("no"))
         .map(
             question ->
                 new PolicyFormOption(
-                    DueDateVariants.ANSWER + question.getKey(), name(question), ""))
+                    DueDateVariants.ANSWER + question.key(), SectionNames.label(question), ""))
         .distinct();
   }
 
-  private Stream<PolicyFormOption> options(String kind, String at, Map<?, ?> part) {
+  private Stream<PolicyFormOption> ofKind(String kind, PolicyPath at, PolicyNode part) {
     return switch (kind) {
       case "chairs" -> all("bodies", "chair of ", name -> "The chair of the " + name, "Chairs");
       case "each" ->
@@ -142,72 +141,66 @@ public record ReferenceOptions(Map<?, ?> root) {
 
   private Stream<PolicyFormOption> all(
       String kind, String before, UnaryOperator<String> called, String group) {
-    return keys(root, kind).entrySet().stream()
+    return members(kind)
         .map(
-            e -> new PolicyFormOption(before + e.getKey(), humanise(called.apply(name(e))), group));
+            member ->
+                new PolicyFormOption(
+                    before + member.key(),
+                    SectionNames.humanise(called.apply(SectionNames.label(member))),
+                    group));
   }
 
   private Stream<PolicyFormOption> facts(String takes) {
-    return keys(root, "facts").entrySet().stream()
-        .filter(e -> e.getValue() instanceof Map<?, ?> fact && takes(fact).startsWith(takes))
-        .map(e -> new PolicyFormOption((String) e.getKey(), name(e), "Case details"));
-  }
-
-  private static String takes(Map<?, ?> fact) {
-    return fact.get("takes") instanceof String text ? text : "";
+    return members("facts")
+        .filter(fact -> fact.text("takes").startsWith(takes))
+        .map(fact -> new PolicyFormOption(fact.key(), SectionNames.label(fact), "Case details"));
   }
 
   /**
    * Returns the steps in scope for a section, or the steps of every review if it belongs to none.
    */
-  Map<?, ?> steps(String at, Map<?, ?> part) {
-    List<String> path = SchemaNavigator.segments(at);
-    if (!path.isEmpty() && path.get(0).equals("case duties")) {
-      return keys(root, "case duties");
+  private PolicyNode steps(PolicyPath at, PolicyNode part) {
+    if (at.isWithin("case duties")) {
+      return root.get("case duties");
     }
-    String review =
-        part.get("review") instanceof String reviewId
-            ? reviewId
-            : path.size() > 1 && path.get(0).equals("reviews") ? path.get(1) : "";
-    Map<?, ?> reviews = keys(root, "reviews");
-    if (reviews.get(review) instanceof Map<?, ?> reviewSection) {
-      return keys(reviewSection, "steps");
+    String enclosing = at.isBelow(PolicyPath.of("reviews")) ? at.segments().get(1) : "";
+    PolicyNode review = root.get("reviews").get(part.findText("review").orElse(enclosing));
+    if (review.isMapping()) {
+      return review.get("steps");
     }
-    Map<Object, Object> all = new LinkedHashMap<>();
-    reviews
-        .values()
-        .forEach(reviewNode -> keys((Map<?, ?>) reviewNode, "steps").forEach(all::putIfAbsent));
+    PolicyNode all = PolicyNode.empty();
+    members("reviews")
+        .flatMap(other -> other.get("steps").children().stream())
+        .forEach(step -> all.putIfAbsent(step.key(), step));
     return all;
   }
 
-  private Stream<PolicyFormOption> steps(String at, Map<?, ?> part, String before, String group) {
-    return steps(at, part).entrySet().stream()
-        .filter(e -> !at.endsWith("." + e.getKey()))
+  private Stream<PolicyFormOption> steps(
+      PolicyPath at, PolicyNode part, String before, String group) {
+    String prefix = before.isEmpty() ? "" : "Planned date of: ";
+    return steps(at, part).children().stream()
+        .filter(step -> !at.endsWith(step.key()))
         .map(
-            e ->
+            step ->
                 new PolicyFormOption(
-                    before + e.getKey(),
-                    (before.isEmpty() ? "" : "Planned date of: ") + name(e),
-                    group));
+                    before + step.key(), prefix + SectionNames.label(step), group));
   }
 
   /** Returns the possible prerequisites: each step on its own and with each of its outcomes. */
-  public List<PolicyFormOption> stepsWithAnswers(String at, Map<?, ?> part) {
+  public List<PolicyFormOption> stepsWithAnswers(PolicyPath at, PolicyNode part) {
     List<PolicyFormOption> all = new ArrayList<>();
-    steps(at, part)
-        .forEach(
-            (id, step) -> {
-              String name = name(Map.entry(id, step));
-              if (!at.endsWith("." + id)) {
-                all.add(new PolicyFormOption((String) id, name + ", with any outcome", name));
-                outcomes(step)
-                    .forEach(
-                        e ->
-                            all.add(
-                                new PolicyFormOption(
-                                    id + "=" + e.getKey(), name + ": " + name(e), name)));
-              }
-            });
+    for (PolicyNode step : steps(at, part).children()) {
+      if (at.endsWith(step.key())) {
+        continue;
+      }
+      String name = SectionNames.label(step);
+      all.add(new PolicyFormOption(step.key(), name + ", with any outcome", name));
+      for (PolicyNode outcome : outcomes(step)) {
+        all.add(
+            new PolicyFormOption(
+                step.key() + "=" + outcome.key(), name + ": " + SectionNames.label(outcome), name));
+      }
+    }
     return all;
   }
 
@@ -215,101 +208,84 @@ public record ReferenceOptions(Map<?, ?> root) {
    * Returns the outcomes of the step that contains the section, or of the decision that it
    * endorses.
    */
-  private Stream<PolicyFormOption> answers(String at, Map<?, ?> part) {
-    List<String> path = SchemaNavigator.segments(at);
+  private Stream<PolicyFormOption> answers(PolicyPath at, PolicyNode part) {
+    List<String> path = at.segments();
     int steps = path.get(0).equals("case duties") ? 0 : path.indexOf("steps");
     if (steps < 0 || path.size() <= steps + 1) {
       return Stream.empty();
     }
-    Map<?, ?> all = steps(at, part);
-    Object step = all.get(path.get(steps + 1));
-    boolean outcome = path.contains("outcomes");
-    Object of =
-        outcome && step instanceof Map<?, ?> endorsement ? all.get(endorsement.get("on")) : step;
-    return outcomes(of).map(e -> new PolicyFormOption((String) e.getKey(), name(e), ""));
+    PolicyNode all = steps(at, part);
+    PolicyNode step = all.get(path.get(steps + 1));
+    PolicyNode answered = path.contains("outcomes") ? all.get(step.text("on")) : step;
+    return outcomes(answered).stream().map(PolicyFormOption::of);
   }
 
   /** Returns a step's options, answers or outcomes. */
-  static Stream<Map.Entry<?, ?>> outcomes(@Nullable Object step) {
-    return step instanceof Map<?, ?> section
-        ? Stream.of("options", "answers", "outcomes")
-            .flatMap(k -> keys(section, k).entrySet().stream())
-        : Stream.empty();
+  private static List<PolicyNode> outcomes(PolicyNode step) {
+    return KeyGroup.STEP_OUTCOMES.keys().stream()
+        .flatMap(key -> step.get(key).children().stream())
+        .toList();
   }
 
   /** Returns the answers of a question, or of the fact that a condition tests. */
-  private Stream<PolicyFormOption> ownAnswers(String at, Map<?, ?> part) {
-    boolean named = part.containsKey("name") || part.containsKey("takes");
-    @Nullable Object fact =
-        part.containsKey("fact") ? part.get("fact") : named ? null : EditablePolicy.lastSegment(at);
-    return answersOf(fact == null ? part : part(keys(root, factsAt(at)), fact));
+  private Stream<PolicyFormOption> ownAnswers(PolicyPath at, PolicyNode part) {
+    PolicyNode facts = root.get(factsAt(at));
+    if (part.has("fact")) {
+      return answersOf(facts.get(part.text("fact")));
+    }
+    return answersOf(part.has("name") || part.has("takes") ? part : facts.get(at.key()));
   }
 
   /** A condition that rules out an appointment tests declarations instead of case details. */
-  private static String factsAt(String at) {
-    return at.contains(".not if") ? "appointment asks" : "facts";
+  private static String factsAt(PolicyPath at) {
+    return at.text().contains(".not if") ? "appointment asks" : "facts";
   }
 
   /** The questions of the same form as the one at this path, without that one. */
-  private Stream<PolicyFormOption> otherQuestions(String at) {
-    List<String> path = SchemaNavigator.segments(at);
-    Map<?, ?> questions = root;
-    for (String key : path.subList(0, path.lastIndexOf("asks") + 1)) {
-      questions = keys(questions, key);
-    }
-    return questions.entrySet().stream()
-        .filter(question -> path.contains("asks") && !at.endsWith("." + question.getKey()))
-        .map(question -> new PolicyFormOption((String) question.getKey(), name(question), ""));
+  private Stream<PolicyFormOption> otherQuestions(PolicyPath at) {
+    PolicyNode questions =
+        at.ancestry().stream()
+            .filter(path -> path.key().equals("asks"))
+            .findFirst()
+            .map(root::at)
+            .orElse(PolicyNode.MISSING);
+    return questions.children().stream()
+        .filter(question -> !at.endsWith(question.key()))
+        .map(PolicyFormOption::of);
   }
 
   /** Returns the coded answers of a question. */
-  static Stream<PolicyFormOption> answersOf(Map<?, ?> field) {
-    Map<?, ?> options = keys(field, "one of");
-    return !options.isEmpty()
-        ? options.entrySet().stream()
-            .map(e -> new PolicyFormOption((String) e.getKey(), name(e), ""))
-        : takes(field).equals("yes or no")
-            ? Stream.of(
-                new PolicyFormOption("yes", "Yes", ""), new PolicyFormOption("no", "No", ""))
-            : Stream.empty();
+  static Stream<PolicyFormOption> answersOf(PolicyNode field) {
+    if (field.get("one of").hasKeys()) {
+      return field.get("one of").children().stream().map(PolicyFormOption::of);
+    }
+    return field.get("takes").is("yes or no")
+        ? PolicyFormOption.YES_OR_NO.stream()
+        : Stream.empty();
   }
 
-  private static Map<?, ?> part(Map<?, ?> all, Object id) {
-    return all.get(id) instanceof Map<?, ?> section ? section : Map.of();
-  }
-
-  private Stream<PolicyFormOption> business(String at) {
-    List<String> path = SchemaNavigator.segments(at);
-    Map<?, ?> bodies = keys(root, "bodies");
-    Stream<?> which =
-        path.size() > 1 && path.get(0).equals("bodies")
-            ? Stream.of(part(bodies, path.get(1)))
-            : bodies.values().stream();
-    return which
-        .flatMap(body -> keys((Map<?, ?>) body, "business").entrySet().stream())
-        .map(e -> new PolicyFormOption((String) e.getKey(), name(e), ""));
+  private Stream<PolicyFormOption> business(PolicyPath at) {
+    Stream<PolicyNode> bodies =
+        at.isBelow(PolicyPath.of("bodies"))
+            ? Stream.of(root.get("bodies").get(at.segments().get(1)))
+            : members("bodies");
+    return bodies
+        .flatMap(body -> body.get("business").children().stream())
+        .map(PolicyFormOption::of);
   }
 
   private Stream<PolicyFormOption> rules() {
-    List<PolicyFormOption> all = new ArrayList<>();
-    rules(root, all);
-    return all.stream();
-  }
-
-  private static void rules(Object value, List<PolicyFormOption> all) {
-    if (value instanceof List<?> items) {
-      items.forEach(item -> rules(item, all));
-    } else if (value instanceof Map<?, ?> keys) {
-      if (keys.get("rule") instanceof String id && keys.get("says") instanceof String message) {
-        all.add(new PolicyFormOption(id, id + ". " + message, ""));
-      }
-      keys.values().forEach(child -> rules(child, all));
-    }
+    return root.descendants()
+        .filter(section -> section.get("rule").isText() && section.get("says").isText())
+        .map(
+            rule ->
+                new PolicyFormOption(
+                    rule.text("rule"), rule.text("rule") + ". " + rule.text("says"), ""));
   }
 
   /** Returns a value from the document with its ids replaced by display names. */
   public String withDisplayNames(String written) {
-    return capitalise(
+    return Sentence.capitalise(
         Stream.of(written.split(" ", -1))
             .map(word -> displayName(word).orElse(word))
             .collect(Collectors.joining(" ")));
@@ -317,66 +293,18 @@ public record ReferenceOptions(Map<?, ?> root) {
 
   /** Returns the display name of a top-level item of any kind. */
   public Optional<String> displayName(String id) {
-    return named().filter(e -> id.equals(e.getKey())).map(ReferenceOptions::name).findFirst();
+    return named().filter(member -> id.equals(member.key())).map(SectionNames::label).findFirst();
   }
 
   /** Returns the display names of the globally visible items, by id. */
   Map<String, String> globalNames() {
     Map<String, String> all = new LinkedHashMap<>();
-    named().forEach(e -> all.putIfAbsent((String) e.getKey(), name(e)));
+    named().forEach(member -> all.putIfAbsent(member.key(), SectionNames.label(member)));
     return all;
   }
 
-  private Stream<Map.Entry<?, ?>> named() {
+  private Stream<PolicyNode> named() {
     return Stream.of("agencies", "posts", "bodies", "tags", "outside", "facts", "reviews")
-        .flatMap(kind -> keys(root, kind).entrySet().stream());
-  }
-
-  /** Returns an entry's display name, falling back to its id in words. */
-  static String name(Map.Entry<?, ?> entry) {
-    return name(entry.getValue()).orElse(humanise((String) entry.getKey()));
-  }
-
-  /**
-   * Returns a section's {@code name}, {@code duty}, {@code decision} or {@code endorsement}, if it
-   * has one.
-   */
-  static Optional<String> title(Object part) {
-    return part instanceof Map<?, ?> section
-        ? Stream.of("name", "duty", "decision", "endorsement")
-            .flatMap(
-                key -> section.get(key) instanceof String text ? Stream.of(text) : Stream.empty())
-            .findFirst()
-        : Optional.empty();
-  }
-
-  /**
-   * Returns a section's display name: its title, its rule text, or the value itself if it is a
-   * text.
-   */
-  public static Optional<String> name(Object part) {
-    if (part instanceof Map<?, ?> section) {
-      return title(part)
-          .or(
-              () ->
-                  section.get("says") instanceof String message
-                      ? Optional.of(message)
-                      : Optional.empty());
-    }
-    return part instanceof String text ? Optional.of(text) : Optional.empty();
-  }
-
-  /** Returns the map under a key; empty if the value is not a map. */
-  public static Map<?, ?> keys(Map<?, ?> part, String key) {
-    return part.get(key) instanceof Map<?, ?> child ? child : Map.of();
-  }
-
-  /** Turns an id into capitalised words. */
-  static String humanise(String text) {
-    return capitalise(text.replace('-', ' '));
-  }
-
-  public static String capitalise(String text) {
-    return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.UK) + text.substring(1);
+        .flatMap(this::members);
   }
 }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.parser.NationalRuleParser;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.criteria.CaseSubject;
 
 /** Creates a review type from blank, or by copying an existing one. */
@@ -33,15 +33,15 @@ public final class ReviewCopy {
    */
   public static Added of(EditablePolicy policy, String review, String name) {
     OwnRules rules = new OwnRules(policy);
-    Map<String, Object> copy = rules.copy(policy.keys("reviews." + review));
+    PolicyNode copy = rules.copy(policy.at("reviews." + review).orEmpty());
     copy.put("name", name);
-    if (copy.containsKey(PREFIX)) {
+    if (copy.has(PREFIX)) {
       copy.put(PREFIX, unusedPrefix(policy, name));
       copy.remove("register");
       copy.remove("holds meeting actions");
       copy.remove("scrutiny diary");
     }
-    List<Map<String, Object>> carried = rules.undefined();
+    List<PolicyNode> carried = rules.undefined();
     return add(
         policy,
         name,
@@ -54,27 +54,23 @@ public final class ReviewCopy {
    * own.
    */
   public static Added blank(EditablePolicy policy, String name, String category) {
-    Object national = policy.layout().value(NationalRuleParser.DOCUMENTS).orElse(List.of());
+    List<String> national = policy.at(NationalRuleParser.DOCUMENTS).texts();
     Optional<String> own =
-        policy.keys("documents").keySet().stream()
-            .filter(
-                document ->
-                    !(national instanceof List<?> all
-                        ? all.contains(document)
-                        : national.equals(document)))
+        policy.at("documents").keys().stream()
+            .filter(document -> !national.contains(document))
             .findFirst();
     String rule = PolicyIdGenerator.rule("LR-00", policy.rules());
-    Map<String, Object> referral = new LinkedHashMap<>();
+    PolicyNode referral = PolicyNode.empty();
     referral.put("rule", rule);
     List<String> facts =
-        policy.keys("facts").keySet().stream().filter(CaseSubject::identifies).toList();
+        policy.at("facts").keys().stream().filter(CaseSubject::identifies).toList();
     if (!facts.isEmpty()) {
       referral.put("facts", facts);
     }
     referral.put(
         "asks",
         Map.of("what-happened", new TreeMap<>(Map.of("name", "What happened?", "takes", "text"))));
-    Map<String, Object> review = new LinkedHashMap<>();
+    PolicyNode review = PolicyNode.empty();
     review.put("name", name);
     review.put("concept", category);
     review.put("rule", rule);
@@ -92,8 +88,8 @@ public final class ReviewCopy {
   }
 
   private static Added add(
-      EditablePolicy policy, String name, Map<String, Object> review, List<YamlEdit> first) {
-    String id = PolicyIdGenerator.of(name, policy.keys("reviews").keySet());
+      EditablePolicy policy, String name, PolicyNode review, List<YamlEdit> first) {
+    String id = PolicyIdGenerator.of(name, policy.at("reviews").keys());
     YamlEdit edit =
         policy.layout().has("reviews")
             ? new YamlEdit.Add("reviews", Optional.of(id), review)
@@ -105,12 +101,9 @@ public final class ReviewCopy {
   private static String unusedPrefix(EditablePolicy policy, String name) {
     Set<String> used = new HashSet<>();
     Stream.concat(
-            Stream.of(
-                policy.keys("words").get("case reference"),
-                policy.layout().value("partnership").orElse(null)),
-            policy.keys("reviews").keySet().stream()
-                .map(id -> policy.keys("reviews." + id).get(PREFIX)))
-        .filter(Objects::nonNull)
+            Stream.of(policy.at("words").get("case reference"), policy.at("partnership")),
+            policy.at("reviews").children().stream().map(review -> review.get(PREFIX)))
+        .filter(PolicyNode::exists)
         .forEach(prefix -> used.add(prefix.toString().toUpperCase(Locale.ROOT)));
     String letters = name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z]", "");
     String stem =
@@ -127,7 +120,7 @@ public final class ReviewCopy {
 
   /** Gives each rule in a copy a new id, and defines it where it is first used. */
   private static final class OwnRules {
-    private final Map<String, Map<String, Object>> definitions;
+    private final Map<String, PolicyNode> definitions;
     private final Set<String> taken;
     private final Map<String, String> ids = new LinkedHashMap<>();
     private final Set<String> defined = new HashSet<>();
@@ -137,28 +130,20 @@ public final class ReviewCopy {
       this.taken = new HashSet<>(policy.rules());
     }
 
-    Map<String, Object> copy(Map<?, ?> section) {
-      Map<String, Object> keys = new LinkedHashMap<>();
-      section.forEach((key, value) -> keys.put((String) key, value));
-      Map<String, Object> copy =
-          keys.get("rule") instanceof String rule
-              ? SharedRule.withRule(
-                  keys,
-                  idFor(rule),
-                  defined.add(rule) ? definitions.getOrDefault(rule, Map.of()) : Map.of())
-              : keys;
-      copy.replaceAll((key, value) -> copy(value, key.equals("also carries")));
-      return copy;
+    PolicyNode copy(PolicyNode node) {
+      if (node.isText()) {
+        return node.key().equals("also carries") ? PolicyNode.of(idFor(node.text())) : node;
+      }
+      if (!node.get("rule").isText()) {
+        return node.map(this::copy);
+      }
+      String rule = node.text("rule");
+      PolicyNode definition = defined.add(rule) ? definitionOf(rule) : PolicyNode.MISSING;
+      return SharedRule.withRule(node, idFor(rule), definition).map(this::copy);
     }
 
-    private Object copy(Object value, boolean namesRules) {
-      if (value instanceof List<?> items) {
-        return items.stream().map(item -> copy(item, namesRules)).toList();
-      }
-      if (value instanceof Map<?, ?> section) {
-        return copy(section);
-      }
-      return namesRules ? idFor(value.toString()) : value;
+    private PolicyNode definitionOf(String rule) {
+      return definitions.getOrDefault(rule, PolicyNode.MISSING);
     }
 
     private String idFor(String rule) {
@@ -170,13 +155,13 @@ public final class ReviewCopy {
     }
 
     /** Returns the definitions of the rules that the copy only carries. */
-    List<Map<String, Object>> undefined() {
+    List<PolicyNode> undefined() {
       return ids.entrySet().stream()
           .filter(rule -> !defined.contains(rule.getKey()))
           .map(
               rule ->
                   SharedRule.withRule(
-                      Map.of(), rule.getValue(), definitions.getOrDefault(rule.getKey(), Map.of())))
+                      PolicyNode.empty(), rule.getValue(), definitionOf(rule.getKey())))
           .toList();
     }
   }

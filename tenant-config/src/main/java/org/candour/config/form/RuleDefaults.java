@@ -9,6 +9,7 @@ import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** The defaults for a new rule, so that an author need only enter the setting itself. */
@@ -54,20 +55,19 @@ public final class RuleDefaults {
   }
 
   /** Returns the id whose numbering a new rule at a path continues. It is never a national one. */
-  static String series(EditablePolicy policy, String at) {
-    for (String path = at; !path.isEmpty(); path = EditablePolicy.parentPath(path)) {
-      if (policy.keys(path).get("rule") instanceof String id && !id.startsWith(NATIONAL_PREFIX)) {
-        return id;
-      }
-    }
-    return OWN_SERIES;
+  static String series(EditablePolicy policy, PolicyPath at) {
+    return at.ancestry().stream()
+        .flatMap(path -> policy.ruleAt(path).stream())
+        .filter(id -> !id.startsWith(NATIONAL_PREFIX))
+        .findFirst()
+        .orElse(OWN_SERIES);
   }
 
   /**
    * Returns the initial values of the source fields: the document last cited in the editor, or else
    * by a neighbouring rule. A policy that has only national rules starts a document of its own.
    */
-  public static Map<String, List<String>> source(EditablePolicy policy, String at) {
+  public static Map<String, List<String>> source(EditablePolicy policy, PolicyPath at) {
     List<String> own =
         policy.rules().stream().filter(id -> !id.startsWith(NATIONAL_PREFIX)).toList();
     Optional<String> latest =
@@ -78,8 +78,8 @@ public final class RuleDefaults {
         Stream.of(latest.stream(), Stream.of(series(policy, at)), own.stream().limit(1))
             .flatMap(ids -> ids)
             .flatMap(id -> policy.ruleDefinitionPath(id).stream())
-            .map(path -> String.valueOf(policy.keys(path).get("cites")).split(",", -1)[0])
-            .filter(policy.keys("documents")::containsKey)
+            .map(path -> policy.at(path).text("cites").split(",", -1)[0])
+            .filter(policy.at("documents")::has)
             .findFirst();
     return Map.of(
         RuleForm.DOCUMENT, List.of(cited.orElse(NewSourceDocument.OWN)),
@@ -108,21 +108,18 @@ public final class RuleDefaults {
   /** Proposes the sentence with which the plain-English policy describes the new setting. */
   private static String propose(PolicySectionForm form, PolicyFormSubmission marked) {
     String subject =
-        Stream.of(marked.text("name"), form.text().breadcrumb(form.at()))
+        Stream.of(marked.text("name"), form.policy().breadcrumb(form.at()))
             .filter(name -> !name.isEmpty())
             .findFirst()
             .orElse(Sentence.capitalise(PolicySectionActions.nameWithArticle(form.part())));
     if (form.part().equals("question")) {
       return mustAnswer(
           marked.text("name").isEmpty()
-              ? form.text()
-                  .lexicon()
-                  .displayName(EditablePolicy.lastSegment(form.at()))
-                  .orElse(subject)
+              ? form.policy().lexicon().displayName(form.at().key()).orElse(subject)
               : subject);
     }
     return ParsedDraft.of(
-            YamlEdits.apply(form.text().yaml(), form.edits(marked)), UploadContext.unknown())
+            YamlEdits.apply(form.policy().yaml(), form.edits(marked)), UploadContext.unknown())
         .lenientFramework()
         .stream()
         .flatMap(framework -> ParsedDraft.toPlainPolicy(framework).stream())

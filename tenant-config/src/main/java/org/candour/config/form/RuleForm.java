@@ -1,13 +1,13 @@
 package org.candour.config.form;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * The form fields for the rule behind a section: what the partnership's document says, and where.
@@ -48,59 +48,45 @@ public record RuleForm(
   }
 
   /** Loads the current rule of a section. */
-  static RuleForm of(EditablePolicy policy, String at, boolean needed) {
-    String id = policy.keys(at).get(RULE) instanceof String ruleId ? ruleId : "";
-    Map<String, Object> own = policy.keys(at);
-    Map<String, Object> stated =
-        own.containsKey("says") && !id.isEmpty()
+  static RuleForm of(EditablePolicy policy, PolicyPath at, boolean needed) {
+    PolicyNode own = policy.at(at);
+    String id = own.text(RULE);
+    List<PolicyNode> carrying =
+        id.isEmpty() ? List.of() : policy.pathsWithRule(id).stream().map(policy::at).toList();
+    PolicyNode stated =
+        own.has("says") && !id.isEmpty()
             ? own
-            : policy
-                .ruleDefinitionPath(id)
-                .filter(where -> !id.isEmpty())
-                .map(policy::keys)
-                .orElse(Map.of());
-    List<Map<String, Object>> carrying =
-        id.isEmpty() ? List.of() : policy.pathsWithRule(id, "").stream().map(policy::keys).toList();
-    List<Map<String, Object>> twins =
+            : carrying.stream()
+                .filter(section -> section.has("says"))
+                .findFirst()
+                .orElse(PolicyNode.MISSING);
+    List<PolicyNode> twins =
         carrying.stream()
             .filter(
                 section ->
-                    section.containsKey("says")
-                        && !definitionKeys(section).equals(definitionKeys(stated)))
+                    section.has("says") && !definitionKeys(section).equals(definitionKeys(stated)))
             .toList();
-    String cites = textAt(stated, "cites");
+    String cites = stated.text("cites");
     int comma = cites.indexOf(',');
     return new RuleForm(
         id,
-        textAt(stated, "says"),
+        stated.text("says"),
         comma < 0 ? cites : cites.substring(0, comma),
         comma < 0 ? "" : cites.substring(comma + 1).strip(),
-        textAt(stated, "level"),
-        textAt(stated, "assumed"),
-        stated.containsKey("set aside by") ? texts(stated.get("set aside by")) : List.of(),
+        stated.text("level"),
+        stated.text("assumed"),
+        stated.texts("set aside by"),
         needed,
         Math.max(0, carrying.size() - twins.size() - 1),
-        twins.stream().findFirst().map(duplicate -> textAt(duplicate, "says")).orElse(""));
+        twins.stream().findFirst().map(duplicate -> duplicate.text("says")).orElse(""));
   }
 
   /**
    * Returns only the keys that define the rule. Two definitions with one id must match, or they are
    * different rules.
    */
-  private static Map<String, Object> definitionKeys(Map<String, Object> keys) {
-    Map<String, Object> definition = new HashMap<>(keys);
-    definition.keySet().retainAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
-    return definition;
-  }
-
-  private static String textAt(Map<String, Object> stated, String key) {
-    return stated.get(key) instanceof String text ? text : "";
-  }
-
-  private static List<String> texts(Object value) {
-    return value instanceof List<?> items
-        ? items.stream().map(Object::toString).toList()
-        : List.of(value.toString());
+  private static PolicyNode definitionKeys(PolicyNode section) {
+    return section.only(KeyGroup.RULE_DEFINITION.keys());
   }
 
   /** Returns the current field values. */
@@ -158,35 +144,23 @@ public record RuleForm(
   }
 
   /** Writes the rule's keys over the existing entries, keeping their order. */
-  Map<String, Object> keys(Map<String, Object> before) {
-    Map<String, Object> keys = new LinkedHashMap<>(before);
-    put(keys, "says", message);
-    put(keys, "cites", section.isEmpty() ? document : document + ", " + section);
-    put(keys, "level", level);
-    put(keys, "assumed", assumed);
-    if (setAside.isEmpty()) {
-      keys.remove("set aside by");
-    } else if (!setAside.equals(
-        Optional.ofNullable(before.get("set aside by")).map(RuleForm::texts).orElse(List.of()))) {
-      keys.put("set aside by", setAside);
+  PolicyNode writeTo(PolicyNode node) {
+    node.set("says", message)
+        .set("cites", section.isEmpty() ? document : document + ", " + section)
+        .set("level", level)
+        .set("assumed", assumed);
+    if (setAside.isEmpty() || !setAside.equals(node.texts("set aside by"))) {
+      node.set("set aside by", setAside);
     }
-    return keys;
-  }
-
-  private static void put(Map<String, Object> keys, String key, String value) {
-    if (value.isEmpty()) {
-      keys.remove(key);
-    } else {
-      keys.put(key, value);
-    }
+    return node;
   }
 
   /** Returns the edits to the rule's definition, if that is in another section. */
-  List<YamlEdit> editsToDefinition(EditablePolicy policy, String at) {
+  List<YamlEdit> editsToDefinition(EditablePolicy policy, PolicyPath at) {
     return policy
         .ruleDefinitionPath(id)
         .filter(where -> !where.equals(at) && hasText())
-        .map(where -> YamlEdits.between(where, policy.keys(where), keys(policy.keys(where))))
+        .map(where -> YamlEdits.between(policy.at(where), writeTo(policy.at(where))))
         .orElse(List.of());
   }
 }

@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /**
  * Renumbers new rules whose numbers another user has concurrently taken. A form assigns the next
@@ -24,8 +27,6 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
   /** Starts with the literal, so that the search skips ahead instead of trying every position. */
   private static final Pattern RULE =
       Pattern.compile("rule(?<![\\w-]rule)[\"']?\\s*:\\s*[\"']?([^\\s,\"'{}\\[\\]]+)");
-
-  private static final Set<String> RULE_REFERENCE_KEYS = Set.of("rule", "also carries");
 
   /**
    * Computes the renumbering that the user's text needs.
@@ -48,7 +49,7 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
     Stream.concat(Stream.of(newest), published.stream())
         .forEach(policyText -> taken.addAll(rules(policyText)));
     for (String rule : fresh) {
-      Optional<String> at = own.get().ruleDefinitionPath(rule);
+      Optional<PolicyPath> at = own.get().ruleDefinitionPath(rule);
       boolean isTaken =
           at.isPresent()
               && Stream.concat(Stream.of(newest), published.stream())
@@ -80,10 +81,10 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
    * is the same rule, even if reworded.
    */
   private static boolean isAnother(
-      EditablePolicy editablePolicy, String at, EditablePolicy policy, String rule) {
+      EditablePolicy own, PolicyPath at, EditablePolicy policy, String rule) {
     return policy
         .ruleDefinitionPath(rule)
-        .filter(where -> !isSame(editablePolicy, at, policy, where))
+        .filter(where -> !isSame(own, at, policy, where))
         .isPresent();
   }
 
@@ -92,23 +93,20 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
    * same index.
    */
   private static boolean isSame(
-      EditablePolicy editablePolicy, String at, EditablePolicy policy, String where) {
+      EditablePolicy own, PolicyPath at, EditablePolicy policy, PolicyPath where) {
     return at.equals(where)
-        && (!at.contains("[") || ruleText(editablePolicy, at).equals(ruleText(policy, at)));
+        && (!at.text().contains("[") || ruleText(own, at).equals(ruleText(policy, at)));
   }
 
-  private static Optional<Object> ruleText(EditablePolicy policy, String at) {
-    return policy.layout().value(EditablePolicy.childPath(at, "says"));
+  private static PolicyNode ruleText(EditablePolicy policy, PolicyPath at) {
+    return policy.at(at.child("says"));
   }
 
   /** Returns the number that the same section already has in the newest text, if any. */
-  private static Optional<String> existingNumber(
-      EditablePolicy editablePolicy, String at, String newest) {
+  private static Optional<String> existingNumber(EditablePolicy own, PolicyPath at, String newest) {
     return EditablePolicy.of(newest)
-        .filter(
-            policy -> ruleText(policy, at).isPresent() && isSame(editablePolicy, at, policy, at))
-        .flatMap(policy -> policy.layout().value(EditablePolicy.childPath(at, "rule")))
-        .map(String::valueOf);
+        .filter(policy -> ruleText(policy, at).exists() && isSame(own, at, policy, at))
+        .flatMap(policy -> policy.ruleAt(at));
   }
 
   /** Applies the renumbering to every rule reference in the policy. */
@@ -120,24 +118,20 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
                 policy ->
                     YamlEdits.apply(
                         yaml,
-                        policy.layout().paths().stream()
-                            .filter(path -> RULE_REFERENCE_KEYS.contains(keyOf(path)))
+                        policy.paths().stream()
+                            .filter(
+                                path ->
+                                    KeyGroup.RULE_REFERENCES.contains(
+                                        path.withoutLastIndex().key()))
                             .flatMap(path -> put(policy, path).stream())
                             .toList()))
             .orElse(yaml);
   }
 
-  private static String keyOf(String path) {
-    return EditablePolicy.lastSegment(path.replaceFirst("\\[\\d+]$", ""));
-  }
-
-  private Optional<YamlEdit> put(EditablePolicy policy, String path) {
-    return policy
-        .layout()
-        .value(path)
-        .map(String::valueOf)
+  private Optional<YamlEdit> put(EditablePolicy policy, PolicyPath path) {
+    return Optional.of(policy.at(path).text())
         .filter(given::containsKey)
-        .map(rule -> new YamlEdit.Put(path, given.getOrDefault(rule, rule)));
+        .map(rule -> new YamlEdit.Put(path.text(), given.getOrDefault(rule, rule)));
   }
 
   /**

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.form.FormField.Kind;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /** Validates a submission of a policy section's form. */
 record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
   static final String NO_NAME = "Enter a name that contains letters";
-
-  private static final Set<String> NAME_KEYS =
-      Set.of("name", "duty", "decision", "endorsement", "task");
 
   /**
    * Returns errors for missing values and options that were not offered and, on the other fields,
@@ -24,10 +24,10 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
     form.rule()
         .map(ruleForm -> ruleForm.withSubmitted(sent).validate(sent))
         .ifPresent(errors::addAll);
-    validate(form.blanks(), errors);
+    validate(form.fields(), errors);
     List<PolicyFieldError> own =
         form.rule()
-            .map(ruleForm -> new NewSourceDocument(form.text(), sent).validate())
+            .map(ruleForm -> new NewSourceDocument(form.policy(), sent).validate())
             .orElse(List.of());
     errors.addAll(own);
     if (own.isEmpty()) { // The edited policy cannot be built without a valid source document.
@@ -52,20 +52,20 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
       if (field.kind() == Kind.WHICH) {
         form.selectedBranch(field, sent)
             .ifPresentOrElse(
-                branch -> validate(branch.blanks(), errors),
+                branch -> validate(branch.fields(), errors),
                 () -> {
-                  if (field.first()
-                      || field.needed()) { // The other choices are collapsed under "More" and are
+                  if (field.primary()
+                      || field.required()) { // The other choices are collapsed under "More" and are
                     // optional.
                     errors.add(new PolicyFieldError(field.name(), "Select one: " + field.label()));
                   }
                 });
-      } else if (field.needed()
+      } else if (field.required()
           && !field.kind().isOnSeparatePage()
-          && FieldValueMapper.read(field, sent, Optional.empty()).isEmpty()) {
+          && FieldValueMapper.read(field, sent, PolicyNode.MISSING).isEmpty()) {
         errors.add(new PolicyFieldError(field.name(), "Answer this question: " + field.label()));
       } else if (field.kind() == Kind.TEXT
-          && !sent.text(field.name()).equals(form.value().get(field.key()))) {
+          && !form.value().get(field.key()).is(sent.text(field.name()))) {
         textProblem(field)
             .ifPresent(problem -> errors.add(new PolicyFieldError(field.name(), problem)));
       } else if (hasUnknownReference(field)) {
@@ -76,16 +76,17 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
 
   private Optional<String> textProblem(FormField field) {
     String text = sent.text(field.name());
-    if (text.isEmpty() || !NAME_KEYS.contains(field.key())) {
+    boolean isName = KeyGroup.TITLES.contains(field.key()) || field.key().equals("task");
+    if (text.isEmpty() || !isName) {
       return NameValidator.sentenceProblem(text);
     }
-    String collection = form.adding() ? form.at() : EditablePolicy.parentPath(form.at());
-    String own = form.adding() ? "" : EditablePolicy.lastSegment(form.at());
+    PolicyPath collection = form.adding() ? form.at() : form.at().parent();
+    String own = form.adding() ? "" : form.at().key();
     return NameValidator.problem(
         text,
-        form.text().keys(collection).entrySet().stream()
-            .filter(sibling -> !sibling.getKey().equals(own) && !field.key().equals("task"))
-            .flatMap(sibling -> ReferenceOptions.title(sibling.getValue()).stream())
+        form.policy().at(collection).children().stream()
+            .filter(sibling -> !sibling.key().equals(own) && !field.key().equals("task"))
+            .flatMap(sibling -> SectionNames.title(sibling).stream())
             .toList());
   }
 
@@ -101,9 +102,8 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
     }
     List<String> known =
         Stream.concat(
-                form.text().lexicon().options(field.names(), form.at(), form.value()).stream()
-                    .map(PolicyFormOption::value),
-                Optional.ofNullable(form.value().get(field.key())).stream()
+                new FieldOptions(form).of(field).stream().map(PolicyFormOption::value),
+                form.value().get(field.key()).optional().stream()
                     .flatMap(current -> FieldValueMapper.toFormValues(field, current).stream()))
             .toList();
     return sent.all(field.name()).stream()

@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.parser.NationalRuleParser;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /** A rule and the sections that use it. It rewords the rule in some of them, or in all. */
 public record SharedRule(EditablePolicy policy, String id) {
@@ -30,83 +33,72 @@ public record SharedRule(EditablePolicy policy, String id) {
   public static Confined confine(EditablePolicy before, EditablePolicy edited, String at) {
     EditablePolicy after = edited;
     Map<String, String> detached = new LinkedHashMap<>();
-    Map<String, Map<String, Object>> old = definitions(before);
-    for (Map.Entry<String, Map<String, Object>> rule : definitions(edited).entrySet()) {
-      Map<String, Object> kept = old.get(rule.getKey());
+    Map<String, PolicyNode> old = definitions(before);
+    for (Map.Entry<String, PolicyNode> rule : definitions(edited).entrySet()) {
+      PolicyNode kept = old.get(rule.getKey());
       if (kept == null || kept.equals(rule.getValue())) {
         continue;
       }
       SharedRule shared = new SharedRule(after, rule.getKey());
-      List<String> here = at.isEmpty() ? shared.changedPlaces(before) : shared.placesAt(at);
+      List<PolicyPath> here = at.isEmpty() ? shared.changedPlaces(before) : shared.placesAt(at);
       if (!here.isEmpty() && here.size() < shared.places().size()) {
         after = EditablePolicy.of(shared.detach(here, rule.getValue(), kept)).orElseThrow();
-        detached.put(rule.getKey(), here.get(0));
+        detached.put(rule.getKey(), here.get(0).text());
       }
     }
     return new Confined(after.yaml(), detached);
   }
 
   /** Returns the first definition of every rule, by id. */
-  static Map<String, Map<String, Object>> definitions(EditablePolicy policy) {
-    Map<String, Map<String, Object>> all = new LinkedHashMap<>();
-    for (String path : policy.layout().paths()) {
-      if (path.endsWith(".says")) {
-        Map<String, Object> keys = policy.keys(EditablePolicy.parentPath(path));
-        keys.keySet().retainAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
-        if (keys.remove(RULE) instanceof String id) {
-          all.putIfAbsent(id, keys);
-        }
+  static Map<String, PolicyNode> definitions(EditablePolicy policy) {
+    Map<String, PolicyNode> all = new LinkedHashMap<>();
+    for (PolicyPath path : policy.paths()) {
+      if (path.endsWith("says")) {
+        PolicyNode section = policy.at(path.parent());
+        section
+            .findText(RULE)
+            .ifPresent(id -> all.putIfAbsent(id, section.only(KeyGroup.RULE_STATEMENT.keys())));
       }
     }
     return all;
   }
 
   /** Returns the paths of the sections that the rule governs or that also carry it. */
-  public List<String> places() {
-    Stream<String> carrying =
-        policy.layout().paths().stream()
-            .filter(path -> path.replaceFirst("\\[\\d+]$", "").endsWith(ALSO))
-            .filter(path -> policy.layout().value(path).equals(Optional.of(id)));
+  public List<PolicyPath> places() {
+    Stream<PolicyPath> carrying =
+        policy.paths().stream()
+            .filter(path -> path.withoutLastIndex().endsWith(ALSO) && policy.at(path).is(id));
     return Stream.concat(governed().stream(), carrying).toList();
   }
 
-  private List<String> governed() {
-    return policy.pathsWithRule(id, "").stream().filter(path -> !path.startsWith("rules")).toList();
+  private List<PolicyPath> governed() {
+    return policy.pathsWithRule(id).stream().filter(path -> !path.isWithin("rules")).toList();
   }
 
   /**
    * Returns the places that a path means: itself, those inside it, or the nearest one around it.
    */
-  public List<String> placesAt(String at) {
-    List<String> all = governed();
-    List<String> inside =
-        all.stream()
-            .filter(path -> path.startsWith(at + ".") || path.startsWith(at + "["))
-            .toList();
-    if (!all.contains(at) && !inside.isEmpty()) {
+  public List<PolicyPath> placesAt(String at) {
+    PolicyPath section = PolicyPath.of(at);
+    List<PolicyPath> all = governed();
+    List<PolicyPath> inside = all.stream().filter(path -> path.isBelow(section)).toList();
+    if (!all.contains(section) && !inside.isEmpty()) {
       return inside;
     }
-    String path = at;
-    while (!path.isEmpty() && !all.contains(path)) {
-      path = EditablePolicy.parentPath(path);
-    }
-    return path.isEmpty() ? List.of() : List.of(path);
+    return section.ancestry().stream().filter(all::contains).limit(1).toList();
   }
 
   /** Returns the places whose settings changed too, or else the place that defines the rule. */
-  private List<String> changedPlaces(EditablePolicy before) {
-    List<String> changed =
+  private List<PolicyPath> changedPlaces(EditablePolicy before) {
+    List<PolicyPath> changed =
         YamlEdits.between(before.layout(), policy.layout()).stream()
             .map(YamlEdit::affectedPath)
-            .filter(
-                path ->
-                    !PolicySectionRemoval.RULE_DEFINITION_KEYS.contains(
-                        EditablePolicy.lastSegment(path)))
+            .filter(path -> !KeyGroup.RULE_DEFINITION.contains(PolicyPath.of(path).key()))
             .flatMap(path -> placesAt(path).stream())
             .distinct()
             .toList();
     return changed.isEmpty()
-        ? policy.ruleDefinitionPath(id).map(this::placesAt).orElse(List.of())
+        ? policy.ruleDefinitionPath(id).map(path -> placesAt(path.text())).orElse(List.of())
         : changed;
   }
 
@@ -119,7 +111,7 @@ public record SharedRule(EditablePolicy policy, String id) {
    * Returns the text with new wording in one place, which gets its own rule if this one is shared.
    */
   public String rewordAt(String at, String message) {
-    List<String> here = placesAt(at);
+    List<PolicyPath> here = placesAt(at);
     return here.isEmpty() || here.size() == places().size()
         ? reword(message)
         : detach(here, saying(message), definition());
@@ -129,32 +121,30 @@ public record SharedRule(EditablePolicy policy, String id) {
   public String mergeInto(String other) {
     String text =
         define(policy.yaml(), policy.ruleDefinitionPath(other).orElseThrow(), other, definition());
-    for (String path : policy.pathsWithRule(id, "")) {
-      text = define(text, path, other, Map.of());
+    for (PolicyPath path : policy.pathsWithRule(id)) {
+      text = define(text, path, other, PolicyNode.empty());
     }
-    List<Object> marked = nationalRules();
+    List<String> marked = nationalRules();
     return marked.remove(id) && !marked.isEmpty()
         ? new YamlEdit.Put(NationalRuleParser.RULES, marked).applyTo(text)
         : text;
   }
 
-  private Map<String, Object> definition() {
-    return definitions(policy).getOrDefault(id, Map.of());
+  private PolicyNode definition() {
+    return definitions(policy).getOrDefault(id, PolicyNode.empty());
   }
 
-  private Map<String, Object> saying(String message) {
-    Map<String, Object> keys = new LinkedHashMap<>(definition());
-    keys.put("says", message);
-    return keys;
+  private PolicyNode saying(String message) {
+    return definition().put("says", message);
   }
 
-  private String detach(List<String> here, Map<String, Object> own, Map<String, Object> kept) {
+  private String detach(List<PolicyPath> here, PolicyNode own, PolicyNode kept) {
     String fresh = PolicyIdGenerator.rule(id, policy.rules());
     String text = policy.yaml();
-    for (String path : here) {
-      text = define(text, path, fresh, path.equals(here.get(0)) ? own : Map.of());
+    for (PolicyPath path : here) {
+      text = define(text, path, fresh, path.equals(here.get(0)) ? own : PolicyNode.empty());
     }
-    Optional<String> home =
+    Optional<PolicyPath> home =
         Stream.concat(policy.ruleDefinitionPath(id).stream(), governed().stream())
             .filter(path -> !here.contains(path))
             .findFirst();
@@ -163,8 +153,9 @@ public record SharedRule(EditablePolicy policy, String id) {
             ? define(text, home.get(), id, kept)
             : YamlEdits.apply(
                 text,
-                PolicySectionRemoval.addToRules(policy, List.of(withRule(Map.of(), id, kept))));
-    List<Object> marked = nationalRules();
+                PolicySectionRemoval.addToRules(
+                    policy, List.of(withRule(PolicyNode.empty(), id, kept))));
+    List<String> marked = nationalRules();
     if (!marked.contains(id)) {
       return text;
     }
@@ -172,24 +163,22 @@ public record SharedRule(EditablePolicy policy, String id) {
     return new YamlEdit.Put(NationalRuleParser.RULES, marked).applyTo(text);
   }
 
-  private List<Object> nationalRules() {
-    Object marked = policy.layout().value(NationalRuleParser.RULES).orElse(List.of());
-    return new ArrayList<>(marked instanceof List<?> ids ? ids : List.of(marked));
+  private List<String> nationalRules() {
+    return new ArrayList<>(policy.at(NationalRuleParser.RULES).texts());
   }
 
-  private static String define(
-      String text, String path, String rule, Map<String, Object> definition) {
-    Map<String, Object> keys = EditablePolicy.of(text).orElseThrow().keys(path);
-    return YamlEdits.apply(text, YamlEdits.between(path, keys, withRule(keys, rule, definition)));
+  private static String define(String text, PolicyPath path, String rule, PolicyNode definition) {
+    PolicyNode keys = EditablePolicy.of(text).orElseThrow().at(path);
+    return YamlEdits.apply(text, YamlEdits.between(keys, withRule(keys, rule, definition)));
   }
 
   /** Returns a section's keys with another rule. An empty definition only refers to it. */
-  static Map<String, Object> withRule(
-      Map<String, Object> section, String rule, Map<String, Object> definition) {
-    Map<String, Object> keys = new LinkedHashMap<>(section);
-    keys.keySet().removeAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
-    keys.put(RULE, rule);
-    keys.putAll(definition);
-    return keys;
+  static PolicyNode withRule(PolicyNode section, String rule, PolicyNode definition) {
+    return section
+        .orEmpty()
+        .copy()
+        .remove(KeyGroup.RULE_DEFINITION.keys())
+        .put(RULE, rule)
+        .putAll(definition);
   }
 }

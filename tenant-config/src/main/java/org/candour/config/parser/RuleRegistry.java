@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.schema.KeyGroup;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.framework.AdditionalRules;
@@ -22,8 +22,6 @@ import org.candour.domain.rule.RuleId;
  * referred to by id elsewhere. Duplicate definitions must be identical.
  */
 public final class RuleRegistry {
-  private static final Set<String> KEYS =
-      Set.of("says", "cites", "level", "assumed", "set aside by");
 
   private static final String OVERRIDABLE_LEVEL = "refuse unless a reason is given";
 
@@ -71,7 +69,7 @@ public final class RuleRegistry {
   /** Keeps only the keys that define a rule; the rest belong to the enclosing section. */
   private static YamlNode.Keys ofRule(YamlNode.Keys at) {
     Map<String, YamlNode.Entry> ruleEntries = new LinkedHashMap<>(at.entries());
-    ruleEntries.keySet().retainAll(KEYS);
+    ruleEntries.keySet().retainAll(KeyGroup.RULE_STATEMENT.keys());
     return new YamlNode.Keys(at.location(), ruleEntries);
   }
 
@@ -121,7 +119,7 @@ public final class RuleRegistry {
 
   /** Returns the rule that a section defines or refers to, if any. */
   public Optional<Rule> optionalRule(YamlSection section) {
-    boolean states = KEYS.stream().filter(section::has).count() > 0;
+    boolean states = KeyGroup.RULE_STATEMENT.keys().stream().filter(section::has).count() > 0;
     Optional<YamlNode.Text> id = section.optionalText("rule");
     if (states && id.isEmpty()) {
       section.reportError(Kind.MISSING, "rule");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.schema.KeyGroup;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.criteria.Criterion;
@@ -25,20 +26,6 @@ import org.candour.domain.time.UntilTime;
 
 /** Parses a step's time limits, written inline in the step or as a list. */
 final class TimeLimitParser {
-  private static final List<String> SHAPES =
-      List.of(
-          "within",
-          "by",
-          "between",
-          "not before",
-          "at least",
-          "not within",
-          "not between",
-          "not on",
-          "only on",
-          "every",
-          "earliest of",
-          "set by case");
 
   private static final String OFFICE = "closed office days count";
 
@@ -58,10 +45,10 @@ final class TimeLimitParser {
   List<TimeLimit> limits(YamlSection step, Rule rule) {
     List<TimeLimit> all = new ArrayList<>();
     List<TimeLimit> targets = new ArrayList<>();
-    if (SHAPES.stream().anyMatch(step::peek)) {
+    if (KeyGroup.TIME_LIMIT_SHAPES.keys().stream().anyMatch(step::peek)) {
       all.add(limit(step, rule, Optional.empty(), targets));
     } else {
-      SHAPES.forEach(step::has);
+      KeyGroup.TIME_LIMIT_SHAPES.keys().forEach(step::has);
     }
     for (YamlNode item : step.items("limits")) {
       all.add(

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
 
@@ -88,7 +89,7 @@ public record PlainPolicy(
 
   /** Returns whether {@code part} is {@code path} or lies under it. */
   static boolean within(String path, String part) {
-    return path.equals(part) || part.startsWith(path + ".") || part.startsWith(path + "[");
+    return PolicyPath.of(part).isWithin(path);
   }
 
   /** Returns the rules that are attached to a section and so have an effect. */

@@ -72,8 +72,8 @@ final class BundledUpdates {
         IntStream.rangeClosed(since + 1, newest).mapToObj(v -> note(partnership, v)).toList(),
         bundled,
         new PolicyText(withMarker(policy.text(), Optional.of(newest)), examples.text()),
-        Stream.concat(policy.clashes().stream(), examples.clashes().stream())
-            .map(YamlPolicyTexts::clash)
+        Stream.concat(policy.conflicts().stream(), examples.conflicts().stream())
+            .map(YamlPolicyTexts::conflict)
             .toList());
   }
 

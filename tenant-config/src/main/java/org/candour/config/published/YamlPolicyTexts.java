@@ -37,6 +37,7 @@ import org.candour.config.form.RuleNumberCollisionResolver;
 import org.candour.config.repair.ExampleChanges;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
+import org.candour.config.tree.PolicyNode;
 import org.candour.config.yaml.TextCache;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -144,17 +145,17 @@ public class YamlPolicyTexts implements PolicyTextService {
     }
     ThreeWayMerge merge = ThreeWayMerge.of(base, newest, clean(mine));
     String text = merge.text();
-    for (ThreeWayMerge.Conflict clash : merge.clashes()) {
-      text = clash.applyMineTo(text);
+    for (ThreeWayMerge.Conflict conflict : merge.conflicts()) {
+      text = conflict.applyMineTo(text);
     }
     return new Merged(
         BundledUpdates.mergeMarker(base, mine, text),
-        merge.clashes().stream().map(YamlPolicyTexts::clash).toList());
+        merge.conflicts().stream().map(YamlPolicyTexts::conflict).toList());
   }
 
-  static MergeConflict clash(ThreeWayMerge.Conflict clash) {
+  static MergeConflict conflict(ThreeWayMerge.Conflict conflict) {
     return new MergeConflict(
-        clash.path(), formatOrEmpty(clash.theirs()), formatOrEmpty(clash.mine()));
+        conflict.path(), formatOrEmpty(conflict.newestValue()), formatOrEmpty(conflict.mine()));
   }
 
   @Override
@@ -235,20 +236,21 @@ public class YamlPolicyTexts implements PolicyTextService {
   }
 
   private static String formatOrEmpty(Optional<Object> part) {
-    return part.map(YamlPolicyTexts::format).orElse("");
+    return part.map(PolicyNode::of).map(YamlPolicyTexts::format).orElse("");
   }
 
   /** Formats a value with each key on its own line and lists in brackets. */
-  private static String format(Object part) {
-    return part instanceof Map<?, ?> keys
-        ? keys.entrySet().stream()
-            .map(entry -> entry.getKey() + ": " + format(entry.getValue()))
-            .collect(Collectors.joining("\n"))
-        : part instanceof List<?> items
-            ? items.stream()
-                .map(YamlPolicyTexts::format)
-                .collect(Collectors.joining(", ", "[", "]"))
-            : part.toString();
+  private static String format(PolicyNode node) {
+    if (node.isMapping()) {
+      return node.children().stream()
+          .map(child -> child.key() + ": " + format(child))
+          .collect(Collectors.joining("\n"));
+    }
+    return node.isList()
+        ? node.items().stream()
+            .map(YamlPolicyTexts::format)
+            .collect(Collectors.joining(", ", "[", "]"))
+        : node.text();
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFormOption;
-import org.candour.config.form.ReferenceOptions;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * A group of examples that cannot run, because they refer to the same missing item or have a
@@ -57,38 +57,24 @@ public record BrokenExampleGroup(
       Optional<EditablePolicy> before,
       EditablePolicy policy) {
     Map<List<String>, Set<String>> places = new LinkedHashMap<>();
-    Set<Object> bodies = new LinkedHashSet<>();
-    before.ifPresent(
-        editablePolicy ->
-            bodies.addAll(
-                ReferenceOptions.keys(editablePolicy.lexicon().root(), "bodies").keySet()));
-    bodies.removeAll(ReferenceOptions.keys(policy.lexicon().root(), "bodies").keySet());
+    Set<String> bodies = new LinkedHashSet<>();
+    before.ifPresent(base -> bodies.addAll(base.root().get("bodies").keys()));
+    bodies.removeAll(policy.root().get("bodies").keys());
     if (!bodies.isEmpty()) {
       YamlLayout.of(yaml).ifPresent(layout -> places.putAll(ofBodies(layout, bodies)));
     }
     Map<String, List<String>> gone = new LinkedHashMap<>();
     places.forEach((key, paths) -> paths.forEach(at -> gone.putIfAbsent(example(at), key)));
     errors.stream()
-        .filter(
-            frameworkError ->
-                frameworkError.kind() == Kind.DANGLING && !kind(frameworkError).equals(RULE))
-        .forEach(
-            frameworkError ->
-                gone.putIfAbsent(
-                    example(at(frameworkError)),
-                    List.of(kind(frameworkError), id(frameworkError))));
+        .filter(error -> error.kind() == Kind.DANGLING && !kind(error).equals(RULE))
+        .forEach(error -> gone.putIfAbsent(example(at(error)), List.of(kind(error), id(error))));
     Map<List<String>, List<FrameworkError>> groups = new LinkedHashMap<>();
     places.keySet().forEach(key -> groups.put(key, new ArrayList<>()));
-    for (FrameworkError frameworkError : errors) {
-      List<String> key =
-          frameworkError.kind() == Kind.DANGLING
-              ? kind(frameworkError).equals(RULE)
-                  ? gone.getOrDefault(example(at(frameworkError)), List.of(RULE, ""))
-                  : List.of(kind(frameworkError), id(frameworkError))
-              : List.of("", at(frameworkError));
-      groups.computeIfAbsent(key, groupKey -> new ArrayList<>()).add(frameworkError);
-      if (!kind(frameworkError).equals(RULE) || key.get(0).equals(RULE)) {
-        places.computeIfAbsent(key, groupKey -> new LinkedHashSet<>()).add(at(frameworkError));
+    for (FrameworkError error : errors) {
+      List<String> key = groupKey(error, gone);
+      groups.computeIfAbsent(key, groupKey -> new ArrayList<>()).add(error);
+      if (!kind(error).equals(RULE) || key.get(0).equals(RULE)) {
+        places.computeIfAbsent(key, groupKey -> new LinkedHashSet<>()).add(at(error));
       }
     }
     return groups.entrySet().stream()
@@ -99,9 +85,7 @@ public record BrokenExampleGroup(
                     e.getKey().get(1),
                     e.getValue(),
                     List.copyOf(places.getOrDefault(e.getKey(), Set.of()))))
-        .sorted(
-            (brokenExampleGroup, other) ->
-                other.places().size() - brokenExampleGroup.places().size())
+        .sorted((group, other) -> other.places().size() - group.places().size())
         .toList();
   }
 
@@ -109,22 +93,33 @@ public record BrokenExampleGroup(
    * Finds references to removed bodies by search, because the parser does not validate the names of
    * their members.
    */
-  private static Map<List<String>, Set<String>> ofBodies(YamlLayout examples, Set<Object> gone) {
+  private static Map<List<String>, Set<String>> ofBodies(YamlLayout examples, Set<String> gone) {
     Map<List<String>, Set<String>> places = new LinkedHashMap<>();
-    for (Object body : gone) {
+    for (String body : gone) {
       for (String at : examples.paths()) {
         if (at.endsWith("." + body)
             || (Stream.of(".present", ".by", ".chair", ".against").anyMatch(at::contains)
                 && (at.contains("." + body + "/")
-                    || (examples.value(at).orElse("") instanceof String text
-                        && text.startsWith(body + "/"))))) {
-          places
-              .computeIfAbsent(List.of(BODY, (String) body), key -> new LinkedHashSet<>())
-              .add(at);
+                    || examples.node(at).text().startsWith(body + "/")))) {
+          places.computeIfAbsent(List.of(BODY, body), key -> new LinkedHashSet<>()).add(at);
         }
       }
     }
     return places;
+  }
+
+  /**
+   * Returns the kind and id of what is missing. A rule is put down to whatever else its example
+   * lost.
+   */
+  private static List<String> groupKey(
+      FrameworkError error, Map<String, List<String>> lostByExample) {
+    if (error.kind() != Kind.DANGLING) {
+      return List.of("", at(error));
+    }
+    return kind(error).equals(RULE)
+        ? lostByExample.getOrDefault(example(at(error)), List.of(RULE, ""))
+        : List.of(kind(error), id(error));
   }
 
   private static String at(FrameworkError error) {
@@ -156,7 +151,7 @@ public record BrokenExampleGroup(
   /** Returns the possible replacements in the policy; empty if this kind cannot be replaced. */
   public List<PolicyFormOption> replacements(EditablePolicy policy) {
     return Optional.ofNullable(COLLECTIONS.get(kind))
-        .map(list -> policy.lexicon().options(List.of(list), "", Map.of()))
+        .map(list -> policy.lexicon().options(list))
         .orElse(List.of());
   }
 
@@ -165,21 +160,13 @@ public record BrokenExampleGroup(
     return COLLECTIONS.getOrDefault(kind, "");
   }
 
-  /** Returns whether the only problem is removed rules in the examples' {@code rules} lists. */
-  public boolean onlyListsRemovedRules() {
-    return kind.equals(RULE) && places.stream().allMatch(at -> RULES_LIST.matcher(at).matches());
-  }
-
   /** Returns the examples with the missing item replaced. */
   public String withReplacement(String yaml, ReferenceReplacement other) {
     String text = withoutRules(yaml);
     YamlLayout layout = YamlLayout.of(text).orElseThrow();
     List<YamlEdit> edits = new ArrayList<>();
-    if (layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> all) {
-      all.forEach(
-          (id, example) ->
-              edits.addAll(
-                  YamlEdits.between(EXAMPLES + "." + id, example, other.applyTo(example))));
+    for (PolicyNode example : layout.node(EXAMPLES).children()) {
+      edits.addAll(YamlEdits.between(example, other.applyTo(example)));
     }
     return YamlEdits.below(EXAMPLES, text, edits);
   }
@@ -187,20 +174,20 @@ public record BrokenExampleGroup(
   /** Returns the examples with the removed rules dropped from their {@code rules} lists. */
   public String withoutRules(String yaml) {
     Map<String, Set<String>> gone = new LinkedHashMap<>();
-    for (FrameworkError frameworkError : frameworkErrors) {
-      Matcher rules = RULES_LIST.matcher(at(frameworkError));
+    for (FrameworkError error : frameworkErrors) {
+      Matcher rules = RULES_LIST.matcher(at(error));
       if (rules.matches()) {
-        gone.computeIfAbsent(rules.group(1), at -> new HashSet<>()).add(id(frameworkError));
+        gone.computeIfAbsent(rules.group(1), at -> new HashSet<>()).add(id(error));
       }
     }
     YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
     List<YamlEdit> edits = new ArrayList<>();
     gone.forEach(
         (at, rules) -> {
-          Object before = layout.value(at).orElse("");
-          List<?> left =
-              before instanceof List<?> all
-                  ? all.stream().filter(ruleId -> !rules.contains(ruleId)).toList()
+          PolicyNode before = layout.node(at);
+          List<PolicyNode> left =
+              before.isList()
+                  ? before.items().stream().filter(rule -> !rules.contains(rule.text())).toList()
                   : List.of();
           edits.addAll(
               left.isEmpty()

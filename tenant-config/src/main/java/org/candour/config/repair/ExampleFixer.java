@@ -13,7 +13,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.example.ExampleResult;
-import org.candour.config.form.ReferenceOptions;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -57,33 +57,26 @@ public record ExampleFixer(Framework framework, String yaml) {
     String at = result.location().path();
     boolean own = layout.has(at + THEN);
     String inherited = at.replaceFirst("\\.rows\\[\\d+]$", "") + THEN;
-    Object before = layout.value(own ? at + THEN : inherited).orElse(Map.of());
-    Map<String, Object> then = new LinkedHashMap<>();
-    ReferenceOptions.keys(Map.of(THEN, before), THEN)
-        .forEach((key, value) -> then.put((String) key, value));
+    PolicyNode before = layout.node(own ? at + THEN : inherited);
+    PolicyNode then = before.orEmpty().copy();
     result.now().forEach((where, value) -> put(then, where, value));
     List<YamlEdit> edits =
         new ArrayList<>(
             own
-                ? YamlEdits.between(at + THEN, before, then)
+                ? YamlEdits.between(before, then)
                 : List.of(new YamlEdit.Add(at, Optional.of("then"), then)));
     ExampleTitles.edit(layout, result).ifPresent(edits::add);
     return edits;
   }
 
-  private static void put(Map<String, Object> then, List<String> where, Object value) {
+  private static void put(PolicyNode then, List<String> where, Object value) {
     if (where.equals(List.of("refused"))) {
-      then.clear(); // A refused action has no other outcomes.
-      if (value instanceof List<?> rules && !rules.isEmpty()) {
-        then.put("refused", rules);
-      }
+      then.remove(then.keys()); // A refused action has no other outcomes.
+      then.set("refused", value);
     } else if (where.size() == 1) {
       then.put(where.get(0), value);
     } else {
-      Map<String, Object> below = new LinkedHashMap<>();
-      ReferenceOptions.keys(then, where.get(0)).forEach((key, old) -> below.put((String) key, old));
-      below.put(where.get(1), value);
-      then.put(where.get(0), below);
+      then.open(where.get(0)).put(where.get(1), value);
     }
   }
 
@@ -111,61 +104,59 @@ public record ExampleFixer(Framework framework, String yaml) {
     group
         .blockingRules()
         .forEach(
-            (deed, rules) -> {
-              Optional<Object> present = layout.value(deed + PRESENT);
-              if (present.isPresent() && includesQuorumRule(rules)) {
-                List<String> who =
+            (action, rules) -> {
+              PolicyNode present = layout.node(action + PRESENT);
+              if (present.exists() && includesQuorumRule(rules)) {
+                List<String> added =
                     known.computeIfAbsent(
-                        List.of(present.get(), rules),
-                        cacheKey -> missing(layout, deed, rules, present.get(), helped));
-                helped.addAll(who);
-                who.forEach(person -> edits.add(add(deed + PRESENT, present.get(), person)));
+                        List.of(present, rules),
+                        cacheKey -> missing(layout, action, rules, present, helped));
+                helped.addAll(added);
+                added.forEach(person -> edits.add(add(present, person)));
               }
             });
     return YamlEdits.below(EXAMPLES, yaml, edits);
   }
 
-  private static YamlEdit add(String at, Object present, String who) {
-    return present instanceof Map<?, ?>
-        ? new YamlEdit.Add(at, Optional.of(who), "in the room")
-        : present instanceof List<?>
-            ? new YamlEdit.Add(at, Optional.empty(), who)
-            : new YamlEdit.Put(at, List.of(present, who));
+  private static YamlEdit add(PolicyNode present, String person) {
+    String at = present.path().text();
+    if (present.isMapping()) {
+      return new YamlEdit.Add(at, Optional.of(person), "in the room");
+    }
+    return present.isText()
+        ? new YamlEdit.Put(at, List.of(present, person))
+        : new YamlEdit.Add(at, Optional.empty(), person);
   }
 
   /** Finds the attendees to add: one person if that is enough, otherwise a minimal set. */
   private List<String> missing(
-      YamlLayout layout, String deed, Set<String> rules, Object present, Set<String> helped) {
+      YamlLayout layout, String action, Set<String> rules, PolicyNode present, Set<String> helped) {
     List<String> needed =
         new ArrayList<>(
-            Stream.concat(helped.stream(), people(layout.value(deed + ".meet"), rules))
+            Stream.concat(helped.stream(), people(layout.value(action + ".meet"), rules))
                 .distinct()
-                .filter(who -> !attendees(present).contains(who))
+                .filter(person -> !attendees(present).contains(person))
                 .toList());
-    for (String who : needed) {
-      if (!isStillInquorate(layout, deed, rules, List.of(who))) {
-        return List.of(who);
+    for (String person : needed) {
+      if (!isStillInquorate(layout, action, rules, List.of(person))) {
+        return List.of(person);
       }
     }
-    if (isStillInquorate(layout, deed, rules, needed)) {
+    if (isStillInquorate(layout, action, rules, needed)) {
       return List.of();
     }
-    for (String who : List.copyOf(needed)) {
+    for (String person : List.copyOf(needed)) {
       List<String> fewer = new ArrayList<>(needed);
-      fewer.remove(who);
-      if (!isStillInquorate(layout, deed, rules, fewer)) {
-        needed.remove(who);
+      fewer.remove(person);
+      if (!isStillInquorate(layout, action, rules, fewer)) {
+        needed.remove(person);
       }
     }
     return List.copyOf(needed);
   }
 
-  private static List<String> attendees(Object present) {
-    return present instanceof Map<?, ?> map
-        ? map.keySet().stream().map(Object::toString).toList()
-        : present instanceof List<?> items
-            ? items.stream().map(Object::toString).toList()
-            : List.of(present.toString());
+  private static List<String> attendees(PolicyNode present) {
+    return present.isMapping() ? present.keys() : present.texts();
   }
 
   /**
@@ -205,27 +196,23 @@ public record ExampleFixer(Framework framework, String yaml) {
    * example.
    */
   private boolean isStillInquorate(
-      YamlLayout layout, String deed, Set<String> rules, List<String> who) {
-    Map<String, Object> exampleChain = new LinkedHashMap<>();
-    String id = ExampleRemoval.id(deed);
+      YamlLayout layout, String action, Set<String> rules, List<String> added) {
+    PolicyNode exampleChain = PolicyNode.empty();
+    String id = ExampleRemoval.id(action);
     for (Optional<String> next = Optional.of(id);
-        next.isPresent() && !exampleChain.containsKey(next.get()); ) {
-      Object example = layout.value("examples." + next.get()).orElse(Map.of());
+        next.isPresent() && !exampleChain.has(next.get()); ) {
+      PolicyNode example = layout.node("examples." + next.get()).orEmpty();
       exampleChain.put(next.get(), example);
-      next =
-          example instanceof Map<?, ?> map && map.get("from") instanceof String from
-              ? Optional.of(from)
-              : Optional.empty();
+      next = example.findText("from");
     }
     String alone =
         new YamlEdit.Put("examples", exampleChain)
             .applyTo("partnership: " + framework.partnership().value() + "\nexamples: {}\n");
-    Object present = YamlLayout.of(alone).orElseThrow().value(deed + PRESENT).orElse(List.of());
+    PolicyNode present = YamlLayout.of(alone).orElseThrow().node(action + PRESENT);
     String with =
-        YamlEdits.apply(
-            alone, who.stream().map(person -> add(deed + PRESENT, present, person)).toList());
+        YamlEdits.apply(alone, added.stream().map(person -> add(present, person)).toList());
     return DraftExampleRunner.of(framework, with).failingOf(id).stream()
-        .filter(result -> result.barred().filter(deed::equals).isPresent())
+        .filter(result -> result.barred().filter(action::equals).isPresent())
         .anyMatch(result -> result.about().stream().anyMatch(rules::contains));
   }
 }

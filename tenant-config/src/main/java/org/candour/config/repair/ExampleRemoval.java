@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * Removes examples, together with any that continue from them and would have no starting point.
@@ -34,13 +35,12 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
   }
 
   private static ExampleRemoval of(String yaml, YamlLayout layout, Collection<String> paths) {
-    Map<?, ?> all =
-        layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> examples ? examples : Map.of();
+    PolicyNode all = layout.node(EXAMPLES);
     Set<String> gone = new LinkedHashSet<>();
     Map<String, Set<String>> rows = new LinkedHashMap<>();
     for (String path : paths) {
       String id = id(path);
-      if (!all.containsKey(id)) {
+      if (!all.has(id)) {
         continue;
       }
       String example = EXAMPLES + "." + id;
@@ -53,8 +53,7 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
     }
     rows.forEach(
         (id, removedRows) -> {
-          if (layout.value(EXAMPLES + "." + id + ".rows").orElse("") instanceof List<?> allRows
-              && allRows.size() == removedRows.size()) {
+          if (all.get(id).items("rows").size() == removedRows.size()) {
             gone.add(id);
           }
         });
@@ -72,13 +71,11 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
     return part.matches() ? part.group(1) : "";
   }
 
-  private static boolean addDependants(Map<?, ?> all, Set<String> gone) {
+  private static boolean addDependants(PolicyNode all, Set<String> gone) {
     return gone.addAll(
-        all.entrySet().stream()
-            .filter(
-                e ->
-                    e.getValue() instanceof Map<?, ?> example && gone.contains(example.get("from")))
-            .map(e -> (String) e.getKey())
+        all.children().stream()
+            .filter(example -> gone.contains(example.text("from")))
+            .map(PolicyNode::key)
             .toList());
   }
 
@@ -90,7 +87,8 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
   /** Returns the text after the removal; empty if no example remains. */
   public String text() {
     YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
-    if (layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> all && gone.size() == all.size()) {
+    PolicyNode all = layout.node(EXAMPLES);
+    if (all.isMapping() && gone.size() == all.keys().size()) {
       return "";
     }
     List<YamlEdit> edits = new ArrayList<>();

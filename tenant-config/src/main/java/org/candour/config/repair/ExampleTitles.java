@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.example.ExampleResult;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -50,8 +52,8 @@ public final class ExampleTitles {
   private static boolean isStillAccurate(ExampleResult result) {
     Map<List<String>, Object> now = result.now();
     boolean refusedBefore =
-        now.get(List.of("refused")) instanceof List<?> rules
-            && rules.stream().anyMatch(rule -> !result.about().contains(rule.toString()));
+        PolicyNode.of(now.get(List.of("refused"))).texts().stream()
+            .anyMatch(rule -> !result.about().contains(rule));
     return refusedBefore
         || (now.keySet().stream().allMatch(at -> !at.isEmpty() && at.get(0).equals("due"))
             && !MENTIONS_TIME.matcher(result.name()).matches());
@@ -60,7 +62,7 @@ public final class ExampleTitles {
   private static String outcome(Map<List<String>, Object> now) {
     Object refused = now.get(List.of("refused"));
     if (refused != null) {
-      return refused instanceof List<?> rules && rules.isEmpty() ? "admitted" : "refused";
+      return refused.equals(List.of()) ? "admitted" : "refused";
     }
     Object quorum = now.get(List.of("quorum"));
     if (quorum != null) {
@@ -82,9 +84,6 @@ public final class ExampleTitles {
     String title = updatedTitle(result);
     return title.equals(result.name())
         ? Optional.empty()
-        : Optional.of(
-            layout.has(at + ".name")
-                ? new YamlEdit.Put(at + ".name", title)
-                : new YamlEdit.Add(at, Optional.of("name"), title));
+        : Optional.of(layout.editToSet(PolicyPath.of(at).child("name"), title));
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.config.example.ExampleResult;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * A group of examples that fail for the same reason.
@@ -31,10 +32,8 @@ public record FailingExampleGroup(String rule, List<ExampleResult> results) {
   public static List<FailingExampleGroup> groups(
       List<ExampleResult> failing, Collection<String> changed) {
     Map<String, List<ExampleResult>> groups = new LinkedHashMap<>();
-    for (ExampleResult exampleResult : failing) {
-      groups
-          .computeIfAbsent(reason(exampleResult, changed), rule -> new ArrayList<>())
-          .add(exampleResult);
+    for (ExampleResult result : failing) {
+      groups.computeIfAbsent(reason(result, changed), rule -> new ArrayList<>()).add(result);
     }
     return groups.entrySet().stream()
         .map(group -> new FailingExampleGroup(group.getKey(), group.getValue()))
@@ -45,12 +44,12 @@ public record FailingExampleGroup(String rule, List<ExampleResult> results) {
   }
 
   /** Picks the most likely cause, preferring a changed rule, since the example passed before. */
-  private static String reason(ExampleResult exampleResult, Collection<String> changed) {
-    return first(exampleResult.about(), changed)
+  private static String reason(ExampleResult result, Collection<String> changed) {
+    return first(result.about(), changed)
         .or(() -> changed.size() == 1 ? changed.stream().findFirst() : Optional.empty())
-        .or(() -> first(exampleResult.rules().stream().sorted().toList(), changed))
-        .or(() -> exampleResult.about().stream().findFirst())
-        .or(() -> exampleResult.rules().stream().sorted().findFirst())
+        .or(() -> first(result.rules().stream().sorted().toList(), changed))
+        .or(() -> result.about().stream().findFirst())
+        .or(() -> result.rules().stream().sorted().findFirst())
         .orElse("");
   }
 
@@ -66,32 +65,29 @@ public record FailingExampleGroup(String rule, List<ExampleResult> results) {
     return results.stream().filter(FailingExampleGroup::canBeAccepted).toList();
   }
 
-  static boolean canBeAccepted(ExampleResult exampleResult) {
-    return !exampleResult.now().isEmpty()
-        && !exampleResult.now().containsKey(List.of())
-        && !(exampleResult.now().get(List.of("refused")) instanceof List<?> grounds
-            && grounds.stream().anyMatch(IMPOSSIBLE::contains));
+  static boolean canBeAccepted(ExampleResult result) {
+    return !result.now().isEmpty()
+        && !result.now().containsKey(List.of())
+        && PolicyNode.of(result.now().get(List.of("refused"))).texts().stream()
+            .noneMatch(IMPOSSIBLE::contains);
   }
 
   /** Returns the distinct document paths of the examples. */
   public List<String> paths() {
-    return results.stream()
-        .map(exampleResult -> exampleResult.location().path())
-        .distinct()
-        .toList();
+    return results.stream().map(result -> result.location().path()).distinct().toList();
   }
 
   /** Returns the rules that block each action, by the action's path. */
   Map<String, Set<String>> blockingRules() {
     Map<String, Set<String>> all = new LinkedHashMap<>();
     results.forEach(
-        exampleResult ->
-            exampleResult
+        result ->
+            result
                 .barred()
                 .ifPresent(
                     at ->
-                        all.computeIfAbsent(at, deed -> new LinkedHashSet<>())
-                            .addAll(exampleResult.about())));
+                        all.computeIfAbsent(at, action -> new LinkedHashSet<>())
+                            .addAll(result.about())));
     return all;
   }
 }

@@ -10,7 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.form.ReferenceOptions;
+import org.candour.config.form.SectionNames;
+import org.candour.config.tree.PolicyNode;
+import org.candour.domain.rule.Sentence;
 
 /**
  * Replaces references in examples to an item that the policy no longer has. The members of a
@@ -38,11 +40,8 @@ public record ReferenceReplacement(
     String was = list + "." + gone;
     String is = list + "." + other;
     Map<String, String> names = new LinkedHashMap<>();
-    Optional<String> old =
-        before
-            .flatMap(editablePolicy -> editablePolicy.layout().value(was))
-            .flatMap(ReferenceOptions::name);
-    Optional<String> now = policy.layout().value(is).flatMap(ReferenceOptions::name);
+    Optional<String> old = before.flatMap(base -> SectionNames.name(base.at(was)));
+    Optional<String> now = SectionNames.name(policy.at(is));
     if (old.isPresent() && now.isPresent()) {
       names.put(old.get(), now.get());
       // Titles often use a short form such as "the panel".
@@ -53,8 +52,8 @@ public record ReferenceReplacement(
         other,
         seats(
             other,
-            before.map(editablePolicy -> editablePolicy.keys(was + SEATS)).orElse(Map.of()),
-            policy.keys(is + SEATS)),
+            before.map(base -> base.at(was + SEATS)).orElse(PolicyNode.MISSING),
+            policy.at(is + SEATS)),
         names);
   }
 
@@ -66,27 +65,25 @@ public record ReferenceReplacement(
    * Maps each old seat to the seat with the same id, else to one of the same organisation, else to
    * the next free one.
    */
-  private static Map<String, String> seats(
-      String other, Map<String, Object> old, Map<String, Object> now) {
+  private static Map<String, String> seats(String other, PolicyNode old, PolicyNode now) {
     Map<String, String> all = new LinkedHashMap<>();
     List<SeatPlace> free = new ArrayList<>();
-    now.forEach((id, seat) -> free.addAll(SeatPlace.all(other, id, seat)));
-    List<BiPredicate<Map.Entry<String, Object>, SeatPlace>> likeness =
+    now.children().forEach(seat -> free.addAll(SeatPlace.all(other, seat)));
+    List<BiPredicate<PolicyNode, SeatPlace>> likeness =
         List.of(
-            (seat, place) -> place.seat().equals(seat.getKey()),
+            (seat, place) -> place.seat().key().equals(seat.key()),
             (seat, place) ->
-                agencyOf(seat.getValue()).isPresent()
-                    && agencyOf(seat.getValue()).equals(place.agency()),
+                seat.has("agency") && seat.get("agency").equals(place.seat().get("agency")),
             (seat, place) -> true);
-    for (BiPredicate<Map.Entry<String, Object>, SeatPlace> alike : likeness) {
-      for (Map.Entry<String, Object> seat : old.entrySet()) {
+    for (BiPredicate<PolicyNode, SeatPlace> alike : likeness) {
+      for (PolicyNode seat : old.children()) {
         free.stream()
-            .filter(place -> !all.containsKey(seat.getKey()) && alike.test(seat, place))
+            .filter(place -> !all.containsKey(seat.key()) && alike.test(seat, place))
             .findFirst()
             .ifPresent(
                 place -> {
                   free.remove(place);
-                  all.put(seat.getKey(), place.person());
+                  all.put(seat.key(), place.person());
                 });
       }
     }
@@ -94,49 +91,33 @@ public record ReferenceReplacement(
   }
 
   /** One place in a seat, and the person who holds it in examples. */
-  private record SeatPlace(String seat, Optional<Object> agency, String person) {
+  private record SeatPlace(PolicyNode seat, String person) {
     private static final int MAX_PLACES = 40;
 
-    static List<SeatPlace> all(String body, String id, Object seat) {
-      Map<?, ?> seatKeys = seat instanceof Map<?, ?> keys ? keys : Map.of();
-      Object post = seatKeys.get("held by");
-      if (post != null) {
-        Object first = post instanceof List<?> posts && !posts.isEmpty() ? posts.get(0) : post;
-        return List.of(new SeatPlace(id, agencyOf(seat), first.toString()));
+    static List<SeatPlace> all(String body, PolicyNode seat) {
+      List<String> posts = seat.texts("held by");
+      if (!posts.isEmpty()) {
+        return List.of(new SeatPlace(seat, posts.get(0)));
       }
       int places =
-          seatKeys.get("places") instanceof String number && number.matches("[0-9]{1,2}")
-              ? Math.min(MAX_PLACES, Integer.parseInt(number))
+          seat.text("places").matches("[0-9]{1,2}")
+              ? Math.min(MAX_PLACES, Integer.parseInt(seat.text("places")))
               : 1;
+      String first = body + "/" + seat.key();
       return IntStream.rangeClosed(1, places)
-          .mapToObj(n -> body + "/" + id + (n == 1 ? "" : "/" + n))
-          .map(person -> new SeatPlace(id, agencyOf(seat), person))
+          .mapToObj(number -> new SeatPlace(seat, number > 1 ? first + "/" + number : first))
           .toList();
     }
   }
 
-  private static Optional<Object> agencyOf(Object seat) {
-    return seat instanceof Map<?, ?> seatKeys
-        ? Optional.ofNullable(seatKeys.get("agency"))
-        : Optional.empty();
-  }
-
   /** Applies the replacement to a node of an example. */
-  Object applyTo(Object part) {
-    return applyTo("", part);
-  }
-
-  private Object applyTo(String key, Object part) {
-    if (part instanceof Map<?, ?> keys) {
-      Map<String, Object> all = new LinkedHashMap<>();
-      keys.forEach(
-          (childKey, below) ->
-              all.put(replaceIds((String) childKey), applyTo((String) childKey, below)));
-      return all;
+  PolicyNode applyTo(PolicyNode node) {
+    if (node.isText()) {
+      return PolicyNode.of(
+          node.key().equals("name") ? replaceInTitle(node.text()) : replaceIds(node.text()));
     }
-    return part instanceof List<?> items
-        ? items.stream().map(item -> applyTo(key, item)).distinct().toList()
-        : key.equals("name") ? replaceInTitle(part.toString()) : replaceIds(part.toString());
+    PolicyNode replaced = node.map(this::replaceIds, this::applyTo);
+    return node.isList() ? PolicyNode.of(replaced.items().stream().distinct().toList()) : replaced;
   }
 
   private String replaceIds(String text) {
@@ -159,6 +140,6 @@ public record ReferenceReplacement(
               .matcher(text)
               .replaceAll(Matcher.quoteReplacement(replacement.getValue()));
     }
-    return ReferenceOptions.capitalise(text);
+    return Sentence.capitalise(text);
   }
 }

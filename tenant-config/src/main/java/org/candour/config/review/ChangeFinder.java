@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,7 +13,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
-import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.form.SectionNames;
 import org.candour.config.form.SharedRule;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyChanges;
@@ -22,13 +21,16 @@ import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.review.ChangeLine.Found;
 import org.candour.config.review.ChangeLine.Risk;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.dryrun.CaseDifference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists a draft's changes by comparing the two documents. One edit gives one line, however many
@@ -67,14 +69,8 @@ final class ChangeFinder {
           "examples",
           "rules",
           NationalRuleParser.DEPARTURES);
-  private static final List<String> TITLES = List.of("name", "duty", "decision", "endorsement");
-  private static final Set<String> WORDING =
-      Set.of("task", "done", "event", "hint", "otherwise", "phase", "clock", "milestone");
 
   private static final String REWORDED = "wording of the rule: ";
-
-  /** The lists whose order means something. */
-  private static final Set<String> ORDERED = Set.of("stages", "facts", "rotates", "columns");
 
   private static final Set<CaseDifference.Kind> DATES =
       Set.of(
@@ -113,7 +109,7 @@ final class ChangeFinder {
                   difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS
                       && difference.owes().equals(heir)));
     }
-    compareSection("");
+    compareSection(PolicyPath.ROOT);
     compareUnattachedRules();
     Set<String> texts = found.stream().map(Found::text).collect(Collectors.toSet());
     Set<String> seen = new HashSet<>();
@@ -128,35 +124,35 @@ final class ChangeFinder {
   }
 
   /** A form can write the same list in another order, or a sole item as a list. */
-  private static boolean isSame(String key, @Nullable Object old, @Nullable Object now) {
-    return Objects.equals(old, now)
-        || (old != null
-            && now != null
-            && !ORDERED.contains(key)
-            && Set.copyOf(PolicyTree.items(old)).equals(Set.copyOf(PolicyTree.items(now))));
+  private static boolean isSame(String key, PolicyNode old, PolicyNode now) {
+    return old.equals(now)
+        || (old.exists()
+            && now.exists()
+            && !KeyGroup.ORDERED_LISTS.contains(key)
+            && Set.copyOf(old.items()).equals(Set.copyOf(now.items())));
   }
 
-  private void compareSection(String at) {
-    Map<String, Object> old = before.keys(at);
-    Map<String, Object> now = after.keys(at);
+  private void compareSection(PolicyPath at) {
+    PolicyNode old = before.at(at);
+    PolicyNode now = after.at(at);
     boolean limits = false;
-    for (String key : union(old, now)) {
+    for (String key : now.keysWith(old)) {
       if (isSame(key, old.get(key), now.get(key))
-          || PolicySectionRemoval.RULE_DEFINITION_KEYS.contains(key)
-          || (at.isEmpty() && UNLISTED.contains(key))) {
+          || KeyGroup.RULE_DEFINITION.contains(key)
+          || (at.isRoot() && UNLISTED.contains(key))) {
         continue;
       }
-      String path = PolicyTree.child(at, key);
+      PolicyPath path = at.child(key);
       boolean sections =
           Stream.of(old, now)
-              .allMatch(keys -> keys.getOrDefault(key, Map.of()) instanceof Map<?, ?>);
-      if (TITLES.contains(key) && old.containsKey(key) && now.containsKey(key)) {
+              .allMatch(section -> !section.has(key) || section.get(key).isMapping());
+      if (KeyGroup.TITLES.contains(key) && old.has(key) && now.has(key)) {
         add(at, Risk.WORDING, "“" + old.get(key) + "” is renamed “" + now.get(key) + "”", false);
       } else if (sections && MEMBERS.containsKey(key)) {
         compareMembers(path, MEMBERS.getOrDefault(key, ""));
       } else if (sections && key.equals("referral")) {
         compareSection(path);
-      } else if (PolicyTree.isStep(at) && PolicyTree.LIMIT_KEYS.contains(key)) {
+      } else if (at.isStep() && KeyGroup.STEP_LIMITS.contains(key)) {
         limits = true;
       } else if (!followsInsertion(at, key)) {
         compareSetting(at, key, List.of(key));
@@ -164,41 +160,36 @@ final class ChangeFinder {
     }
     if (limits) {
       compareSetting(
-          at, "limits", union(old, now).stream().filter(PolicyTree.LIMIT_KEYS::contains).toList());
+          at, "limits", now.keysWith(old).stream().filter(KeyGroup.STEP_LIMITS::contains).toList());
     }
     compareRule(at, at);
   }
 
-  private static List<String> union(Map<String, Object> old, Map<String, Object> now) {
-    return Stream.concat(now.keySet().stream(), old.keySet().stream()).distinct().toList();
-  }
-
   /** Returns whether a step's order changed only because a new step was put before it. */
-  private boolean followsInsertion(String at, String key) {
+  private boolean followsInsertion(PolicyPath at, String key) {
     return key.equals("after")
-        && PolicyTree.stepAt(comparison.framework(), at).stream()
+        && at.stepIn(comparison.framework()).stream()
             .flatMap(step -> step.guard().after().stream())
-            .anyMatch(
-                way -> !before.layout().has(EditablePolicy.parentPath(at) + "." + way.step()));
+            .anyMatch(way -> !before.has(at.parent().child(way.step())));
   }
 
-  private void compareMembers(String at, String kind) {
-    Map<String, Object> old = before.keys(at);
-    Map<String, Object> now = after.keys(at);
-    for (String id : union(old, now)) {
-      String path = at + "." + id;
-      Object was = old.get(id);
-      Object is = now.get(id);
-      if (was == null) {
+  private void compareMembers(PolicyPath at, String kind) {
+    PolicyNode old = before.at(at);
+    PolicyNode now = after.at(at);
+    for (String id : now.keysWith(old)) {
+      PolicyPath path = at.child(id);
+      PolicyNode was = old.get(id);
+      PolicyNode is = now.get(id);
+      if (!was.exists()) {
         // A source document only serves citations, so it ranks below the change that cites it.
         add(
             path,
-            at.equals("documents") ? Risk.WORDING : Risk.ADDITION,
+            at.text().equals("documents") ? Risk.WORDING : Risk.ADDITION,
             in(at) + "new " + kind + " “" + name(is, id) + "”" + describeNew(path),
             true);
-      } else if (is == null) {
+      } else if (!is.exists()) {
         add(path, Risk.REMOVAL, in(at) + kind + " “" + name(was, id) + "” is removed", true);
-      } else if (was instanceof Map<?, ?> && is instanceof Map<?, ?>) {
+      } else if (was.isMapping() && is.isMapping()) {
         if (!was.equals(is)) {
           compareSection(path);
         }
@@ -214,22 +205,16 @@ final class ChangeFinder {
     }
   }
 
-  private String name(@Nullable Object member, String id) {
-    Map<String, Object> keys = PolicyTree.keys(member);
+  private String name(PolicyNode member, String id) {
     return WordDiff.shorten(
-        member instanceof String text
-            ? text
-            : TITLES.stream()
-                .map(keys::get)
-                .filter(Objects::nonNull)
-                .map(Object::toString)
-                .findFirst()
-                .orElseGet(() -> names.value(id)));
+        member.isText()
+            ? member.text()
+            : SectionNames.title(member).orElseGet(() -> names.value(id)));
   }
 
-  private String describeNew(String path) {
-    if (PolicyTree.isStep(path)) {
-      return PolicyTree.stepAt(comparison.framework(), path)
+  private String describeNew(PolicyPath path) {
+    if (path.isStep()) {
+      return path.stepIn(comparison.framework())
           .map(
               step ->
                   ", for "
@@ -240,65 +225,65 @@ final class ChangeFinder {
                           .orElse(""))
           .orElse("");
     }
-    if (path.matches(".*\\.(options|outcomes)\\.[^.]+")) {
-      return "yes".equals(after.keys(path).get("closes")) ? ", which ends the review" : "";
+    if (path.text().matches(".*\\.(options|outcomes)\\.[^.]+")) {
+      return after.at(path).get("closes").is("yes") ? ", which ends the review" : "";
     }
-    int steps = after.keys(path + ".steps").size();
-    int seats = after.keys(path + ".seats").size();
-    return steps + seats == 0
-        ? ""
-        : ", with "
-            + (steps + seats)
-            + (steps > 0 ? " step" : " member")
-            + (steps + seats == 1 ? "" : "s");
+    int steps = after.at(path.child("steps")).keys().size();
+    int seats = after.at(path.child("seats")).keys().size();
+    String noun = steps > 0 ? "step" : "member";
+    return steps + seats == 0 ? "" : ", with " + Plural.count(steps + seats, noun);
   }
 
-  private void compareSetting(String at, String key, List<String> keys) {
-    String path = PolicyTree.child(at, key);
-    Map<String, Object> old = before.keys(at);
-    Map<String, Object> now = after.keys(at);
-    old.keySet().retainAll(keys);
-    now.keySet().retainAll(keys);
-    after.layout().paths().stream()
-        .filter(inner -> PolicyTree.within(inner, path) && inner.endsWith(".rule"))
-        .forEach(inner -> compareRule(EditablePolicy.parentPath(inner), at));
-    List<YamlEdit> edits = YamlEdits.between(at, withoutRules(old), withoutRules(now));
+  private void compareSetting(PolicyPath at, String key, List<String> keys) {
+    PolicyPath path = at.child(key);
+    PolicyNode old = before.at(at).only(keys);
+    PolicyNode now = after.at(at).only(keys);
+    after.ruledSections().stream()
+        .filter(inner -> inner.isWithin(path))
+        .forEach(inner -> compareRule(inner, at));
+    List<YamlEdit> edits = YamlEdits.between(withoutRules(old), withoutRules(now));
     if (edits.isEmpty()) {
       return;
     }
     String label =
         key.equals("limits")
             ? ""
-            : FormErrorFormatter.describeLocation(after, path)
+            : FormErrorFormatter.describeLocation(after, path.text())
                 .replaceFirst("^.*: ", "")
                 .replaceFirst("\\?$", "");
-    Optional<String> amount =
-        edits.size() == 1
-                && edits.get(0) instanceof YamlEdit.Put put
-                && put.value() instanceof String value
-                && value.matches("(day )?\\d.*")
-                && before.layout().value(put.path()).orElse(List.of()) instanceof String was
-            ? Optional.of((label.isEmpty() ? "" : label + ": ") + WordDiff.of(was, value))
-            : Optional.empty();
-    String how =
-        amount
-            .or(() -> label.isEmpty() ? addedOrRemovedDeadlines(at) : Optional.empty())
-            .or(() -> WORDING.contains(key) ? Optional.empty() : inSentences(at, keys))
-            .orElseGet(
-                () ->
-                    label.isEmpty()
-                        ? "its deadlines have changed"
-                        : label + inValues(old.get(key), now.get(key)));
-    add(
-        path,
-        WORDING.contains(key) ? Risk.WORDING : Risk.SETTING,
-        in(at) + how,
-        !WORDING.contains(key));
+    boolean wording = KeyGroup.WORDING.contains(key);
+    Optional<String> specific =
+        changedAmount(edits).map(amount -> label.isEmpty() ? amount : label + ": " + amount);
+    if (specific.isEmpty() && label.isEmpty()) {
+      specific = addedOrRemovedDeadlines(at);
+    }
+    if (specific.isEmpty() && !wording) {
+      specific = inSentences(at, keys);
+    }
+    String description =
+        specific.orElseGet(
+            () ->
+                label.isEmpty()
+                    ? "its deadlines have changed"
+                    : label + inValues(old.get(key), now.get(key)));
+    add(path, wording ? Risk.WORDING : Risk.SETTING, in(at) + description, !wording);
+  }
+
+  /** Describes the edits if all that they change is one number or period. */
+  private Optional<String> changedAmount(List<YamlEdit> edits) {
+    if (edits.size() != 1 || !(edits.get(0) instanceof YamlEdit.Put put)) {
+      return Optional.empty();
+    }
+    PolicyNode old = before.at(put.path());
+    String now = PolicyNode.of(put.value()).text();
+    return old.isText() && now.matches("(day )?\\d.*")
+        ? Optional.of(WordDiff.of(old.text(), now))
+        : Optional.empty();
   }
 
   /** Describes each of a step's deadlines that is counted from an event. */
-  private static List<String> deadlines(Framework framework, String at) {
-    return PolicyTree.stepAt(framework, at).stream()
+  private static List<String> deadlines(Framework framework, PolicyPath at) {
+    return at.stepIn(framework).stream()
         .flatMap(step -> step.limits().stream())
         .flatMap(
             limit ->
@@ -308,7 +293,7 @@ final class ChangeFinder {
         .toList();
   }
 
-  private Optional<String> addedOrRemovedDeadlines(String at) {
+  private Optional<String> addedOrRemovedDeadlines(PolicyPath at) {
     List<String> old = deadlines(comparison.oldFramework(), at);
     List<String> now = deadlines(comparison.framework(), at);
     if (old.size() == now.size()) {
@@ -324,14 +309,14 @@ final class ChangeFinder {
         .filter(text -> !text.isEmpty());
   }
 
-  private Optional<String> inSentences(String at, List<String> keys) {
+  private Optional<String> inSentences(PolicyPath at, List<String> keys) {
     List<String> lines =
         comparison.sentences().stream()
             .filter(change -> !change.topic().equals(PolicyChanges.THE_RULE))
             .filter(
                 change ->
                     keys.stream()
-                        .anyMatch(key -> PolicyTree.within(change.at(), PolicyTree.child(at, key))))
+                        .anyMatch(key -> PolicyPath.of(change.at()).isWithin(at.child(key))))
             .map(ChangeFinder::describe)
             .distinct()
             .limit(2)
@@ -357,71 +342,59 @@ final class ChangeFinder {
     if (added.isEmpty() && gone.isEmpty()) {
       return topic + "reordered";
     }
-    return topic
-        + (gone.isEmpty()
-            ? "adds " + quoted(added)
-            : added.isEmpty()
-                ? "removes " + quoted(gone)
-                : WordDiff.of(PolicyStatement.joinLines(gone), PolicyStatement.joinLines(added)));
+    if (gone.isEmpty()) {
+      return topic + "adds " + quoted(added);
+    }
+    if (added.isEmpty()) {
+      return topic + "removes " + quoted(gone);
+    }
+    return topic + WordDiff.of(PolicyStatement.joinLines(gone), PolicyStatement.joinLines(added));
   }
 
   private static String quoted(List<String> lines) {
     return "“" + WordDiff.shorten(PolicyStatement.joinLines(lines).replaceFirst("\\.$", "")) + "”";
   }
 
-  private String inValues(@Nullable Object old, @Nullable Object now) {
-    if (now == null) {
+  private String inValues(PolicyNode old, PolicyNode now) {
+    if (!now.exists()) {
       return " removed";
     }
-    if (now.toString().contains("{") || String.valueOf(old).contains("{")) {
-      return old == null ? " set" : " changed";
+    if (now.toString().contains("{") || old.toString().contains("{")) {
+      return old.exists() ? " changed" : " set";
     }
     return ": "
-        + (old == null ? WordDiff.shorten(inWords(now)) : WordDiff.of(inWords(old), inWords(now)));
+        + (old.exists() ? WordDiff.of(inWords(old), inWords(now)) : WordDiff.shorten(inWords(now)));
   }
 
-  private String inWords(Object value) {
-    return PolicyTree.items(value).stream()
+  private String inWords(PolicyNode value) {
+    return value.items().stream()
         .map(item -> names.value(item.toString()))
         .collect(Collectors.joining(", "));
   }
 
-  private static Object withoutRules(Object value) {
-    if (value instanceof List<?> items) {
-      return items.stream().map(ChangeFinder::withoutRules).toList();
-    }
-    if (!(value instanceof Map<?, ?>)) {
-      return value;
-    }
-    Map<String, Object> keys = PolicyTree.keys(value);
-    keys.keySet().removeAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
-    keys.replaceAll((key, child) -> withoutRules(child));
-    return keys;
+  private static PolicyNode withoutRules(PolicyNode node) {
+    return node.map(ChangeFinder::withoutRules).remove(KeyGroup.RULE_DEFINITION.keys());
   }
 
   /** Reports a rule where it is defined, which is one place however many share it. */
-  private void compareRule(String at, String section) {
-    if (after.layout().has(PolicyTree.child(at, "says"))
-        && after.keys(at).get("rule") instanceof String id) {
+  private void compareRule(PolicyPath at, PolicyPath section) {
+    if (after.has(at.child("says"))) {
+      String id = after.ruleAt(at).orElse("");
       Rule now = comparison.framework().rules().get(id);
       Rule old =
           comparison
               .oldFramework()
               .rules()
               .getOrDefault(
-                  id,
-                  comparison
-                      .oldFramework()
-                      .rules()
-                      .get(String.valueOf(before.keys(at).get("rule"))));
+                  id, comparison.oldFramework().rules().get(before.ruleAt(at).orElse("")));
       if (old != null && now != null) {
         compareRule(section, old, now);
       }
     }
   }
 
-  private void compareRule(String at, Rule old, Rule now) {
-    String subject = at.isEmpty() ? "Rule " + now.id() + ": " : in(at);
+  private void compareRule(PolicyPath at, Rule old, Rule now) {
+    String subject = at.isRoot() ? "Rule " + now.id() + ": " : in(at);
     if (old.level() != now.level() || !old.setAside().equals(now.setAside())) {
       add(
           at,
@@ -450,50 +423,54 @@ final class ChangeFinder {
   }
 
   private void compareUnattachedRules() {
-    Set<Object> ids = new LinkedHashSet<>();
+    Set<String> ids = new LinkedHashSet<>();
     Stream.of(after, before)
-        .flatMap(
-            policy -> PolicyTree.items(policy.layout().value("rules").orElse(List.of())).stream())
-        .forEach(rule -> ids.add(PolicyTree.keys(rule).getOrDefault("rule", "")));
-    for (Object id : ids) {
-      Rule old = comparison.oldFramework().rules().get(id.toString());
-      Rule now = comparison.framework().rules().get(id.toString());
+        .flatMap(policy -> policy.at("rules").items().stream())
+        .forEach(rule -> ids.add(rule.text("rule")));
+    for (String id : ids) {
+      Rule old = comparison.oldFramework().rules().get(id);
+      Rule now = comparison.framework().rules().get(id);
       if (old != null && now != null) {
-        compareRule("", old, now);
+        compareRule(PolicyPath.ROOT, old, now);
       } else if (old != null) {
-        add("", Risk.REMOVAL, "The rule “" + WordDiff.shorten(old.text()) + "” is removed", false);
+        add(
+            PolicyPath.ROOT,
+            Risk.REMOVAL,
+            "The rule “" + WordDiff.shorten(old.text()) + "” is removed",
+            false);
       } else if (now != null
           && comparison.oldFramework().rules().values().stream()
               .noneMatch(rule -> rule.text().equals(now.text()))) {
-        add("", Risk.ADDITION, "New rule “" + WordDiff.shorten(now.text()) + "”", false);
+        add(
+            PolicyPath.ROOT,
+            Risk.ADDITION,
+            "New rule “" + WordDiff.shorten(now.text()) + "”",
+            false);
       }
     }
   }
 
-  private String in(String at) {
-    String trail = (after.layout().has(at) ? after : before).breadcrumb(at);
+  private String in(PolicyPath at) {
+    String trail = (after.has(at) ? after : before).breadcrumb(at);
     return trail.isEmpty() ? "" : trail + ": ";
   }
 
-  private void add(String at, Risk risk, String text, boolean affectsCases) {
+  private void add(PolicyPath at, Risk risk, String text, boolean affectsCases) {
     boolean national =
         risk != Risk.WORDING
             && risk != Risk.ADDITION
-            && !at.isEmpty()
+            && !at.isRoot()
             && departures.stream()
                 .flatMap(departure -> departure.settings().stream())
-                .anyMatch(setting -> PolicyTree.within(setting, at));
+                .anyMatch(setting -> PolicyPath.of(setting).isWithin(at));
     Set<List<String>> steps = new HashSet<>();
     for (Framework framework :
         affectsCases
             ? List.of(comparison.oldFramework(), comparison.framework())
             : List.<Framework>of()) {
       String review =
-          PolicyTree.pathwayAt(framework, at)
-              .filter(type -> !type.isOfCase())
-              .map(ReviewType::name)
-              .orElse("");
-      PolicyTree.stepAt(framework, at)
+          at.pathwayIn(framework).filter(type -> !type.isOfCase()).map(ReviewType::name).orElse("");
+      at.stepIn(framework)
           .ifPresent(
               step ->
                   Stream.of(step.name(), step.taskName())
@@ -505,7 +482,7 @@ final class ChangeFinder {
             national ? Risk.NATIONAL_RULE : risk,
             difference ->
                 steps.contains(List.of(difference.review(), difference.step()))
-                    && (PolicyTree.isStep(at)
-                        || DATES.contains(difference.kind()) == at.endsWith(".limits"))));
+                    && (at.isStep()
+                        || DATES.contains(difference.kind()) == at.endsWith("limits"))));
   }
 }

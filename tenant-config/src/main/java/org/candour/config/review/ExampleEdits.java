@@ -1,37 +1,27 @@
 package org.candour.config.review;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.example.SetupRepair;
-import org.candour.config.form.EditablePolicy;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 
 /** Rewrites the text of a policy's examples. */
 final class ExampleEdits {
   static final String EXAMPLES = "examples";
-  private static final Set<String> MEETING_KEYS =
-      Set.of(
-          "present",
-          "against",
-          "abstains",
-          "silent",
-          "interests",
-          "chair",
-          "business",
-          "votes",
-          "casting vote");
 
   /** Matches the part of an example that can be dropped while the rest still tests something. */
   private static final Pattern INCIDENTAL =
@@ -41,70 +31,68 @@ final class ExampleEdits {
   private ExampleEdits() {}
 
   /** Replaces values, one parent at a time, so that paths into other examples stay valid. */
-  static String update(String yaml, Map<String, UnaryOperator<Object>> changes) {
+  static String update(String yaml, Map<String, Function<PolicyNode, Object>> changes) {
     YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
-    Object before = layout.value(EXAMPLES).orElse(Map.of());
+    PolicyNode before = layout.node(EXAMPLES).orEmpty();
     return YamlEdits.below(
-        EXAMPLES, yaml, YamlEdits.between(EXAMPLES, before, updated(EXAMPLES, before, changes)));
+        EXAMPLES, yaml, YamlEdits.between(before, PolicyNode.of(updated(before, changes))));
   }
 
   /** Changes children before their parents, whose changes may renumber a list. */
   private static Object updated(
-      String path, Object value, Map<String, UnaryOperator<Object>> changes) {
-    Object inner = value;
-    if (value instanceof List<?> items) {
-      inner =
-          IntStream.range(0, items.size())
-              .mapToObj(i -> updated(path + "[" + i + "]", items.get(i), changes))
-              .flatMap(
-                  item -> item instanceof Splice splice ? splice.items().stream() : Stream.of(item))
-              .toList();
-    } else if (value instanceof Map<?, ?>) {
-      Map<String, Object> keys = PolicyTree.keys(value);
-      keys.replaceAll((key, child) -> updated(path + "." + key, child, changes));
-      keys.replaceAll((key, child) -> child instanceof Splice splice ? splice.items() : child);
-      Map<String, Object> old = PolicyTree.keys(value);
-      keys.entrySet()
-          .removeIf(
-              entry -> isEmpty(entry.getValue()) && !isEmpty(old.getOrDefault(entry.getKey(), "")));
-      inner = keys;
+      PolicyNode node, Map<String, Function<PolicyNode, Object>> changes) {
+    PolicyNode result = node;
+    if (node.isList()) {
+      List<Object> items = new ArrayList<>();
+      for (PolicyNode item : node.items()) {
+        Object changed = updated(item, changes);
+        items.addAll(changed instanceof Splice splice ? splice.items() : List.of(changed));
+      }
+      result = PolicyNode.of(items);
+    } else if (node.isMapping()) {
+      result = PolicyNode.empty();
+      for (PolicyNode child : node.children()) {
+        Object changed = updated(child, changes);
+        PolicyNode value =
+            PolicyNode.of(changed instanceof Splice splice ? splice.items() : changed);
+        if (!isEmpty(value) || isEmpty(child)) {
+          result.put(child.key(), value);
+        }
+      }
     }
-    return changes.getOrDefault(path, UnaryOperator.identity()).apply(inner);
+    return changes.getOrDefault(node.path().text(), unchanged -> unchanged).apply(result);
   }
 
-  private static boolean isEmpty(Object value) {
-    return value.equals(List.of()) || value.equals(Map.of());
+  private static boolean isEmpty(PolicyNode node) {
+    return node.isMapping() ? !node.hasKeys() : node.items().isEmpty();
   }
 
   /** Stands for any number of items in the place of one. */
   private record Splice(List<Object> items) {}
 
-  static UnaryOperator<Object> removal() {
+  static Function<PolicyNode, Object> removal() {
     return value -> new Splice(List.of());
   }
 
   /** Drops passing mentions of things that the policy no longer has. */
   static String withoutDangling(String yaml, List<FrameworkError> errors) {
-    Map<String, UnaryOperator<Object>> changes = new HashMap<>();
+    Map<String, Function<PolicyNode, Object>> changes = new HashMap<>();
     for (FrameworkError error : errors) {
       String path = error.location().path();
       Matcher part = INCIDENTAL.matcher(path);
       if (error.kind() == FrameworkError.Kind.DANGLING && part.matches()) {
-        changes.put(part.group(1) == null ? path : EditablePolicy.parentPath(path), removal());
+        changes.put(part.group(1) == null ? path : PolicyPath.of(path).parent().text(), removal());
       }
     }
     return changes.isEmpty() ? yaml : update(yaml, changes);
   }
 
   static String adjusted(String yaml, List<SetupRepair.Adjustment> adjustments) {
-    Map<String, UnaryOperator<Object>> changes = new HashMap<>();
+    Map<String, Function<PolicyNode, Object>> changes = new HashMap<>();
     YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
     for (SetupRepair.Adjustment adjustment : adjustments) {
       String path = adjustment.path();
-      Optional<Object> reach =
-          adjustment
-              .reach()
-              .map(step -> reach(step, PolicyTree.keys(layout.value(path).orElse(""))));
+      Optional<PolicyNode> reach = adjustment.reach().map(step -> reach(step, layout.node(path)));
       boolean last = path.endsWith(".when");
       changes.put(
           path,
@@ -115,67 +103,49 @@ final class ExampleEdits {
       if (last && reach.isPresent()) {
         changes.put(
             path.replaceFirst("(\\.rows\\[\\d+])?\\.when$", ""),
-            example -> {
-              Map<String, Object> keys = PolicyTree.keys(example);
-              keys.put(
-                  "given",
-                  Stream.concat(
-                          PolicyTree.items(keys.getOrDefault("given", List.of())).stream(),
-                          reach.stream())
-                      .toList());
-              return keys;
-            });
+            example ->
+                example
+                    .orEmpty()
+                    .put(
+                        "given",
+                        Stream.concat(example.items("given").stream(), reach.stream()).toList()));
       }
     }
     return changes.isEmpty() ? yaml : update(yaml, changes);
   }
 
-  private static Object reach(String step, Map<String, Object> action) {
-    Map<String, Object> keys = new LinkedHashMap<>(Map.of("reach", step));
-    Optional.ofNullable(action.get("review")).ifPresent(review -> keys.put("review", review));
-    return keys;
+  private static PolicyNode reach(String step, PolicyNode action) {
+    return PolicyNode.empty().put("reach", step).putAll(action.only(List.of("review")));
   }
 
-  private static Object adjusted(Object action, SetupRepair.Adjustment adjustment) {
-    Map<String, Object> keys = PolicyTree.keys(action);
-    adjustment.at().ifPresent(at -> keys.put("at", at));
+  private static PolicyNode adjusted(PolicyNode original, SetupRepair.Adjustment adjustment) {
+    PolicyNode action = original.orEmpty().copy();
+    adjustment.at().ifPresent(at -> action.put("at", at));
     if (adjustment.anyOwner()) {
-      keys.remove("by");
+      action.remove("by");
     }
     if (adjustment.newMeeting()) {
-      keys.keySet().removeAll(MEETING_KEYS);
+      action.remove(KeyGroup.EXAMPLE_MEETING.keys());
     }
-    Object present = keys.getOrDefault("present", List.of());
-    if (present instanceof Map<?, ?>) {
-      Map<String, Object> people = PolicyTree.keys(present);
-      adjustment.attendees().forEach(who -> people.putIfAbsent(who, "in the room"));
-      keys.put("present", people);
+    PolicyNode present = action.get("present");
+    if (present.isMapping()) {
+      adjustment.attendees().forEach(person -> present.putIfAbsent(person, "in the room"));
     } else if (!adjustment.attendees().isEmpty()) {
-      keys.put(
+      action.put(
           "present",
-          Stream.concat(PolicyTree.items(present).stream(), adjustment.attendees().stream())
+          Stream.concat(
+                  present.items().stream(), adjustment.attendees().stream().map(PolicyNode::of))
               .distinct()
               .toList());
     }
-    return keys;
+    return action;
   }
 
   /** Returns a change that replaces one id wherever it is a key or a value. */
-  static UnaryOperator<Object> replacing(String old, String now) {
-    return value -> {
-      if (value instanceof List<?> items) {
-        return items.stream().map(replacing(old, now)).toList();
-      }
-      if (!(value instanceof Map<?, ?>)) {
-        return value.equals(old) ? now : value;
-      }
-      Map<String, Object> keys = new LinkedHashMap<>();
-      PolicyTree.keys(value)
-          .forEach(
-              (key, child) ->
-                  keys.put(key.equals(old) ? now : key, replacing(old, now).apply(child)));
-      return keys;
-    };
+  static Function<PolicyNode, Object> replacing(String old, String now) {
+    UnaryOperator<String> rename = id -> id.equals(old) ? now : id;
+    return node ->
+        node.isText() ? rename.apply(node.text()) : node.map(rename, replacing(old, now));
   }
 
   /** Returns the path of the expectations that a result was checked against. */

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
-import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.repair.BrokenExampleGroup;
@@ -28,6 +27,8 @@ import org.candour.config.repair.ExampleRemoval;
 import org.candour.config.repair.FailingExampleGroup;
 import org.candour.config.repair.ReferenceReplacement;
 import org.candour.config.review.DraftQuestion.Choice;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
@@ -88,8 +89,8 @@ final class ExamplePrompts {
           lost.stream()
               .anyMatch(
                   at ->
-                      PolicyTree.within(path, at)
-                          || PolicyTree.within(result.barred().orElse(""), at));
+                      PolicyPath.of(path).isWithin(at)
+                          || PolicyPath.of(result.barred().orElse("")).isWithin(at));
       if (!fixedWithAnother && layout.get().has(path)) {
         groups.computeIfAbsent(cause(result, changed), cause -> new ArrayList<>()).add(result);
       }
@@ -149,7 +150,7 @@ final class ExamplePrompts {
                         .filter(line -> !describe(clearest).contains(clearest.name())),
                     others)
                 .toList(),
-            comparison.text().ruleDefinitionPath(cause).orElse(""),
+            comparison.text().ruleDefinitionPath(cause).map(PolicyPath::text).orElse(""),
             List.of(new Choice(YES, "Yes, " + effect), NOT_INTENDED),
             "",
             "",
@@ -235,13 +236,14 @@ final class ExamplePrompts {
               + ".";
         }
         case "refused" -> {
-          return is.equals("[]")
-              ? "The action in the example “" + result.name() + "” was refused, and is now allowed."
-              : "The action in the example “"
-                  + result.name()
-                  + "” is now refused"
-                  + (was.isEmpty() ? "." : " for a different reason.")
-                  + reason(result);
+          String action = "The action in the example “" + result.name() + "”";
+          if (is.equals("[]")) {
+            return action + " was refused, and is now allowed.";
+          }
+          return action
+              + " is now refused"
+              + (was.isEmpty() ? "." : " for a different reason.")
+              + reason(result);
         }
         default -> {
           // A later difference may be easier to explain.
@@ -258,16 +260,16 @@ final class ExamplePrompts {
   /** Finds a step in the example's own review type, since several may use the same id. */
   private Optional<Step> step(ExampleResult result, String id) {
     YamlLayout examples = layout.orElseThrow();
-    String at = result.location().path().replaceFirst("\\.rows\\[.*", "");
+    PolicyNode example = examples.node(result.location().path().replaceFirst("\\.rows\\[.*", ""));
     Set<String> seen = new HashSet<>();
-    while (!examples.has(at + ".review")
-        && examples.value(at + ".from").orElse(List.of()) instanceof String from
-        && seen.add(from)) {
-      at = PolicyTree.child(EditablePolicy.parentPath(at), from);
+    while (!example.has("review")
+        && example.get("from").isText()
+        && seen.add(example.text("from"))) {
+      example = examples.node(example.path().parent().child(example.text("from")));
     }
-    return examples
-        .value(at + ".review")
-        .flatMap(review -> framework.pathway(review.toString()))
+    return example
+        .findText("review")
+        .flatMap(framework::pathway)
         .flatMap(review -> review.step(id));
   }
 
@@ -280,14 +282,14 @@ final class ExamplePrompts {
         step(result, step).orElse(null) instanceof Step.Decision decision
             ? decision.options()
             : List.of();
-    return PolicyTree.items(ids).stream()
+    return PolicyNode.of(ids).texts().stream()
         .map(
             id ->
                 options.stream()
                     .filter(option -> option.id().equals(id))
                     .findFirst()
                     .map(DecisionOption::label)
-                    .orElseGet(() -> names.value(id.toString())))
+                    .orElseGet(() -> names.value(id)))
         .collect(Collectors.joining(", "));
   }
 
@@ -349,18 +351,12 @@ final class ExamplePrompts {
         ExampleRemoval.of(repair.examples(), group.places()).map(ExampleRemoval::count).orElse(0);
     choices.add(new Choice(YES, "Yes, remove " + count(removed)));
     choices.add(NOT_INTENDED);
-    String what =
-        group.kind().isEmpty()
-            ? "An example no longer fits the policy."
-            : group.id().isEmpty()
-                ? "A rule that the examples test is no longer in the policy."
-                : "“" + names.value(group.id()) + "” is no longer in the policy.";
     String id = group.kind().isEmpty() ? group.places().get(0) : group.kind() + ":" + group.id();
     return new Prompt(
         new DraftQuestion(
             "removed:" + id,
             DraftQuestion.Kind.EXAMPLES,
-            what + " Is that intended?",
+            describeLoss(group) + " Is that intended?",
             group.kind().isEmpty()
                 ? group.frameworkErrors().stream().limit(1).map(names::message).toList()
                 : List.of(),
@@ -369,25 +365,40 @@ final class ExamplePrompts {
             "",
             "",
             true),
-        (examples, answer) ->
-            examples.isBlank()
-                ? examples
-                : broken(examples, DraftExampleRunner.of(framework, examples).frameworkErrors())
-                    .stream()
-                    .filter(now -> now.kind().equals(group.kind()) && now.id().equals(group.id()))
-                    .findFirst()
-                    .map(
-                        now ->
-                            answer.choice().equals(YES)
-                                ? without(examples, now.places())
-                                : now.withReplacement(
-                                    examples,
-                                    ReferenceReplacement.of(
-                                        comparison.base().text(),
-                                        comparison.text(),
-                                        now.list(),
-                                        now.id(),
-                                        answer.choice().substring(REPLACE.length()))))
-                    .orElse(examples));
+        (examples, answer) -> fix(group, examples, answer.choice()));
+  }
+
+  private String describeLoss(BrokenExampleGroup group) {
+    if (group.kind().isEmpty()) {
+      return "An example no longer fits the policy.";
+    }
+    return group.id().isEmpty()
+        ? "A rule that the examples test is no longer in the policy."
+        : "“" + names.value(group.id()) + "” is no longer in the policy.";
+  }
+
+  /** Finds the group again first, because earlier answers may have changed the examples. */
+  private String fix(BrokenExampleGroup asked, String examples, String choice) {
+    if (examples.isBlank()) {
+      return examples;
+    }
+    for (BrokenExampleGroup group :
+        broken(examples, DraftExampleRunner.of(framework, examples).frameworkErrors())) {
+      if (!group.kind().equals(asked.kind()) || !group.id().equals(asked.id())) {
+        continue;
+      }
+      if (choice.equals(YES)) {
+        return without(examples, group.places());
+      }
+      return group.withReplacement(
+          examples,
+          ReferenceReplacement.of(
+              comparison.base().text(),
+              comparison.text(),
+              group.list(),
+              group.id(),
+              choice.substring(REPLACE.length())));
+    }
+    return examples;
   }
 }

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.edit.YamlLayout;
@@ -18,6 +18,8 @@ import org.candour.config.example.SetupRepair;
 import org.candour.config.repair.DraftExampleRunner;
 import org.candour.config.repair.ExampleChanges;
 import org.candour.config.repair.ExampleProblems;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 
 /**
@@ -102,14 +104,14 @@ public record ExampleRepair(
    */
   private static Map<String, String> replacedRules(DraftComparison comparison) {
     Map<String, String> replaced = new LinkedHashMap<>();
-    YamlLayout before = comparison.oldText().layout();
-    YamlLayout after = comparison.text().layout();
-    for (String path : after.paths()) {
-      if (path.endsWith(".rule")
-          && !path.startsWith("rules")
-          && after.value(path).orElse("") instanceof String now
-          && !comparison.oldFramework().rules().containsKey(now)) {
-        before.value(path).ifPresent(old -> replaced.put(now, old.toString()));
+    for (PolicyPath section : comparison.text().ruledSections()) {
+      Optional<String> fresh =
+          comparison
+              .text()
+              .ruleAt(section)
+              .filter(id -> !comparison.oldFramework().rules().containsKey(id));
+      if (fresh.isPresent() && !section.isWithin("rules")) {
+        comparison.oldText().ruleAt(section).ifPresent(old -> replaced.put(fresh.get(), old));
       }
     }
     return replaced;
@@ -122,7 +124,7 @@ public record ExampleRepair(
   private static String splitting(
       Framework framework, String text, Set<String> failing, String old, String now) {
     YamlLayout layout = YamlLayout.of(text).orElseThrow();
-    Map<String, UnaryOperator<Object>> changes = new HashMap<>();
+    Map<String, Function<PolicyNode, Object>> changes = new HashMap<>();
     for (ExampleResult result : DraftExampleRunner.of(framework, text).failingOf(failing)) {
       String at = ExampleEdits.expectations(layout, result) + ".due";
       Object left = result.now().getOrDefault(List.of("due", old), "");
@@ -132,14 +134,7 @@ public record ExampleRepair(
       if (!left.equals("")
           && moved.removeAll(List.of(left.toString().split(", ", -1)))
           && !moved.isEmpty()) {
-        changes.put(
-            at,
-            due -> {
-              Map<String, Object> dates = PolicyTree.keys(due);
-              dates.put(old, left);
-              dates.put(now, String.join(", ", moved));
-              return dates;
-            });
+        changes.put(at, due -> due.orEmpty().put(old, left).put(now, String.join(", ", moved)));
       }
     }
     return changes.isEmpty() ? text : ExampleEdits.update(text, changes);
@@ -150,7 +145,7 @@ public record ExampleRepair(
       Framework framework, String text, Set<String> failing, String old, String now) {
     YamlLayout layout = YamlLayout.of(text).orElseThrow();
     List<ExampleResult> before = DraftExampleRunner.of(framework, text).failingOf(failing);
-    Map<String, UnaryOperator<Object>> changes = new HashMap<>();
+    Map<String, Function<PolicyNode, Object>> changes = new HashMap<>();
     before.stream()
         .map(ExampleRepair::exampleOf)
         .filter(
@@ -196,7 +191,7 @@ public record ExampleRepair(
   private static String withCurrentLabels(
       Framework framework, String text, Set<String> failing, Map<String, String> renamed) {
     YamlLayout layout = YamlLayout.of(text).orElseThrow();
-    Map<String, UnaryOperator<Object>> changes = new HashMap<>();
+    Map<String, Function<PolicyNode, Object>> changes = new HashMap<>();
     for (ExampleResult result : DraftExampleRunner.of(framework, text).failingOf(failing)) {
       String then = ExampleEdits.expectations(layout, result);
       if (result.differences().stream()
@@ -212,18 +207,15 @@ public record ExampleRepair(
                   changes.put(then + ".seats." + key.get(1), old -> value);
                 } else if (!key.isEmpty() && BY_NAME.contains(key.get(0))) {
                   changes.put(
-                      then + "." + String.join(".", key), old -> withNewNames(old, renamed));
+                      then + "." + String.join(".", key),
+                      old -> old.mapTexts(name -> withNewName(name, renamed)));
                 }
               });
     }
     return changes.isEmpty() ? text : ExampleEdits.update(text, changes);
   }
 
-  private static Object withNewNames(Object value, Map<String, String> renamed) {
-    if (value instanceof List<?> items) {
-      return items.stream().map(item -> withNewNames(item, renamed)).toList();
-    }
-    String text = value.toString();
+  private static String withNewName(String text, Map<String, String> renamed) {
     return renamed.entrySet().stream()
         .filter(name -> text.endsWith(name.getKey()))
         .findFirst()

@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.OptionRestriction;
-import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyClause;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
@@ -26,7 +28,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Rule;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the national rules that a draft weakens or removes. It compares the two texts, so it does
@@ -34,53 +35,9 @@ import org.jspecify.annotations.Nullable;
  * known to be harmless: wording, a stricter limit or an added requirement.
  */
 final class NationalRules {
-  /** Keys that only affect presentation, or that are compared on the parsed step. */
-  private static final Set<String> IGNORED =
-      Set.of(
-          "name",
-          "duty",
-          "decision",
-          "endorsement",
-          "task",
-          "done",
-          "event",
-          "hint",
-          "words",
-          "stage",
-          "stages",
-          "clock",
-          "phase",
-          "milestone",
-          "concept",
-          "counts as",
-          "otherwise",
-          "report",
-          "register",
-          "columns",
-          "reference prefix",
-          "reminders",
-          "notice says",
-          "template",
-          "prefill",
-          "also carries",
-          "recommended quorum",
-          "if they disagree",
-          "after",
-          "after one of",
-          "deputy",
-          "places",
-          "agenda");
 
-  /** Keys that relax a rule by being added. */
-  private static final Set<String> RELAXING =
-      Set.of(
-          "when", "for", "unless answered", "needed until", "only who answered", "until", "closes");
-
-  /** Lists that are stricter for being longer. */
-  private static final Set<String> CUMULATIVE = Set.of("tells", "facts", "each of", "not if");
-
-  private final Framework was;
-  private final Framework is;
+  private final Framework oldFramework;
+  private final Framework newFramework;
   private final EditablePolicy before;
   private final EditablePolicy after;
   private final Set<String> national;
@@ -89,12 +46,13 @@ final class NationalRules {
   private final Map<String, Set<String>> settings = new HashMap<>();
   private final Set<String> weakened = new HashSet<>();
 
-  NationalRules(Framework was, EditablePolicy before, Framework is, EditablePolicy after) {
-    this.was = was;
-    this.is = is;
+  NationalRules(
+      Framework oldFramework, EditablePolicy before, Framework newFramework, EditablePolicy after) {
+    this.oldFramework = oldFramework;
+    this.newFramework = newFramework;
     this.before = before;
     this.after = after;
-    this.national = in(was);
+    this.national = in(oldFramework);
   }
 
   /** Versions from before rules could be marked are covered by their citations and fixed limits. */
@@ -118,46 +76,45 @@ final class NationalRules {
   }
 
   List<Departure> departures() {
-    List<String> removed = new ArrayList<>();
-    for (String path : before.layout().paths()) {
-      String at = EditablePolicy.parentPath(path);
-      if (path.endsWith(".rule")
-          && before.layout().value(path).orElse("") instanceof String rule
-          && national.contains(rule)
-          && removed.stream().noneMatch(gone -> PolicyTree.within(at, gone))) {
+    List<PolicyPath> removed = new ArrayList<>();
+    for (PolicyPath at : before.ruledSections()) {
+      String rule = before.ruleAt(at).orElse("");
+      if (national.contains(rule) && removed.stream().noneMatch(at::isWithin)) {
         compareSection(at, rule, removed);
       }
     }
-    was.pathways().forEach(review -> review.steps().forEach(step -> compareStep(review, step)));
-    Map<String, Object> old = before.keys(NationalRuleParser.DEPARTURES);
-    Map<String, Object> reasons = after.keys(NationalRuleParser.DEPARTURES);
+    oldFramework
+        .pathways()
+        .forEach(review -> review.steps().forEach(step -> compareStep(review, step)));
+    PolicyNode old = before.at(NationalRuleParser.DEPARTURES);
+    PolicyNode reasons = after.at(NationalRuleParser.DEPARTURES);
     return changes.entrySet().stream()
         .map(
             change -> {
               String rule = change.getKey();
               return new Departure(
                   rule,
-                  Objects.requireNonNull(was.rules().get(rule)).text(),
+                  Objects.requireNonNull(oldFramework.rules().get(rule)).text(),
                   places.getOrDefault(rule, ""),
                   settings.getOrDefault(rule, Set.of()),
                   List.copyOf(change.getValue()),
-                  Optional.ofNullable(reasons.get(rule))
-                      .filter(reason -> !reason.equals(old.get(rule)))
-                      .map(Object::toString)
+                  reasons
+                      .findText(rule)
+                      .filter(reason -> !old.get(rule).is(reason))
                       .filter(reason -> !reason.isBlank()),
                   !weakened.contains(rule));
             })
         .toList();
   }
 
-  private void compareSection(String at, String rule, List<String> removed) {
-    String outermost = at;
-    for (String path = at; !path.isEmpty(); path = EditablePolicy.parentPath(path)) {
-      if (!after.layout().has(path) && before.keys(path).containsKey("rule")) {
+  private void compareSection(PolicyPath at, String rule, List<PolicyPath> removed) {
+    PolicyPath outermost = at;
+    for (PolicyPath path : at.ancestry()) {
+      if (!after.has(path) && before.at(path).has("rule")) {
         outermost = path;
       }
     }
-    Optional<String> now = counterpart(at, rule);
+    Optional<PolicyPath> now = counterpart(at, rule);
     if (isStepLimit(at) && !(now.isEmpty() && !isStepLimit(outermost))) {
       return;
     }
@@ -166,42 +123,33 @@ final class NationalRules {
       add(rule, outermost, outermost, "removed");
       return;
     }
-    Optional<Rule> current =
-        Optional.ofNullable(after.keys(now.get()).get("rule")).map(is.rules()::get);
+    Optional<Rule> current = after.ruleAt(now.get()).map(newFramework.rules()::get);
     current
-        .map(other -> weakening(Objects.requireNonNull(was.rules().get(rule)), other))
+        .map(other -> weakening(Objects.requireNonNull(oldFramework.rules().get(rule)), other))
         .orElse(Optional.of("no longer required"))
         .ifPresent(how -> add(rule, at, at, how));
-    compareKeys(rule, at, before.keys(at), after.keys(now.get()));
+    compareKeys(rule, at, before.at(at), after.at(now.get()));
   }
 
-  private static boolean isStepLimit(String at) {
-    return at.matches("(reviews\\.[^.]+\\.steps|case duties)\\.[^.]+\\.(limits|extension).*");
+  private static boolean isStepLimit(PolicyPath at) {
+    return at.text()
+        .matches("(reviews\\.[^.]+\\.steps|case duties)\\.[^.]+\\.(limits|extension).*");
   }
 
   /** List items are matched by rule, because their positions shift. */
-  private Optional<String> counterpart(String at, String rule) {
-    if (!at.contains("[") || after.layout().value(at + ".rule").equals(Optional.of(rule))) {
-      return Optional.of(at).filter(after.layout()::has);
+  private Optional<PolicyPath> counterpart(PolicyPath at, String rule) {
+    PolicyPath list = at.withoutIndexes();
+    if (list.equals(at) || after.at(at.child("rule")).is(rule)) {
+      return Optional.of(at).filter(after::has);
     }
-    String list = withoutPositions(at);
-    return after.layout().paths().stream()
-        .filter(
-            path -> path.endsWith(".rule") && after.layout().value(path).equals(Optional.of(rule)))
-        .map(EditablePolicy::parentPath)
-        .filter(path -> list.equals("rules") || withoutPositions(path).equals(list))
-        .findFirst()
-        .or(
-            () ->
-                Optional.of(at)
-                    .filter(
-                        path ->
-                            after.keys(path).get("rule") instanceof String id
-                                && !was.rules().containsKey(id)));
-  }
-
-  private static String withoutPositions(String path) {
-    return path.replaceAll("\\[\\d+]", "");
+    for (PolicyPath path : after.pathsWithRule(rule)) {
+      if (list.text().equals("rules") || path.withoutIndexes().equals(list)) {
+        return Optional.of(path);
+      }
+    }
+    boolean hasNewRule =
+        after.ruleAt(at).filter(id -> !oldFramework.rules().containsKey(id)).isPresent();
+    return hasNewRule ? Optional.of(at) : Optional.empty();
   }
 
   /** Describes how a rule's enforcement or standing has been lowered; empty if it has not. */
@@ -219,25 +167,22 @@ final class NationalRules {
         : Optional.empty();
   }
 
-  private void compareKeys(
-      String rule, String at, Map<String, Object> old, Map<String, Object> now) {
-    for (String key :
-        Stream.concat(old.keySet().stream(), now.keySet().stream()).distinct().toList()) {
+  private void compareKeys(String rule, PolicyPath at, PolicyNode old, PolicyNode now) {
+    for (String key : old.keysWith(now)) {
       boolean skipped =
-          IGNORED.contains(key)
-              || PolicySectionRemoval.RULE_DEFINITION_KEYS.contains(key)
-              || (PolicyTree.isStep(at) && PolicyTree.LIMIT_KEYS.contains(key));
-      if (!skipped && !Objects.equals(old.get(key), now.get(key))) {
+          KeyGroup.NEUTRAL.contains(key)
+              || KeyGroup.RULE_DEFINITION.contains(key)
+              || (at.isStep() && KeyGroup.STEP_LIMITS.contains(key));
+      if (!skipped && !old.get(key).equals(now.get(key))) {
         compareKey(rule, at, key, old.get(key), now.get(key));
       }
     }
   }
 
-  private void compareKey(
-      String rule, String at, String key, @Nullable Object old, @Nullable Object now) {
-    String path = at + "." + key;
-    if (old == null || old.equals("not set") || old.equals("no")) {
-      if (RELAXING.contains(key) && !"no".equals(now)) {
+  private void compareKey(String rule, PolicyPath at, String key, PolicyNode old, PolicyNode now) {
+    PolicyPath path = at.child(key);
+    if (!old.exists() || old.is("not set") || old.is("no")) {
+      if (KeyGroup.RELAXING.contains(key) && !now.is("no")) {
         report(rule, path, key.equals("closes") ? "now ends the review" : "applies in fewer cases");
       }
     } else if (key.equals("who")) {
@@ -246,71 +191,60 @@ final class NationalRules {
               where(at)
                   + ": "
                   + WordDiff.of(
-                      named(before, old), named(after, Objects.requireNonNullElse(now, "no one"))));
-    } else if (hasOwnRule(old) || (at.endsWith(".asks") && now == null)) {
+                      named(before, old),
+                      named(after, now.exists() ? now : PolicyNode.of("no one"))));
+    } else if (hasOwnRule(old) || (at.endsWith("asks") && !now.exists())) {
       // It is compared under its own rule, or it is an optional question.
       return;
     } else if (key.equals("when") || key.equals("for")) {
-      if (now != null && !withoutWording(old).equals(withoutWording(now))) {
+      if (now.exists() && !withoutWording(old).equals(withoutWording(now))) {
         report(rule, path, "applies to different cases");
       }
-    } else if (old instanceof Map<?, ?>
-        && (now instanceof Map<?, ?>
-            || key.equals("asks")
-            || key.equals("steps")
-            || key.equals("tests"))) {
-      compareKeys(rule, path, PolicyTree.keys(old), PolicyTree.keys(now));
-    } else if (now == null) {
+    } else if (old.isMapping()
+        && (now.isMapping() || key.equals("asks") || key.equals("steps") || key.equals("tests"))) {
+      compareKeys(rule, path, old, now);
+    } else if (!now.exists()) {
       report(rule, path, "removed");
     } else if (!isHarmless(at, key, old, now)) {
       report(
           rule,
           path,
-          old instanceof String && now instanceof String
+          old.isText() && now.isText()
               ? WordDiff.of(named(before, old), named(after, now))
               : "changed");
     }
   }
 
-  private static boolean isHarmless(String at, String key, Object old, Object now) {
+  private static boolean isHarmless(PolicyPath at, String key, PolicyNode old, PolicyNode now) {
     boolean label =
-        at.matches(".*\\.(options|answers|outcomes|one of|any of)") && old instanceof String;
+        at.text().matches(".*\\.(options|answers|outcomes|one of|any of)") && old.isText();
     return label
         || withoutWording(old).equals(withoutWording(now))
-        || (CUMULATIVE.contains(key) && PolicyTree.items(now).containsAll(PolicyTree.items(old)));
+        || (KeyGroup.CUMULATIVE_LISTS.contains(key) && now.items().containsAll(old.items()));
   }
 
-  private static boolean hasOwnRule(Object value) {
-    return PolicyTree.items(value).stream()
-        .allMatch(item -> PolicyTree.keys(item).containsKey("rule"));
+  private static boolean hasOwnRule(PolicyNode value) {
+    return value.items().stream().allMatch(item -> item.has("rule"));
   }
 
-  private static Object withoutWording(Object value) {
-    if (value instanceof List<?> items) {
-      return items.size() == 1
-          ? withoutWording(items.get(0))
-          : items.stream().map(NationalRules::withoutWording).toList();
+  private static PolicyNode withoutWording(PolicyNode node) {
+    if (node.isList() && node.items().size() == 1) {
+      return withoutWording(node.items().get(0));
     }
-    if (!(value instanceof Map<?, ?>)) {
-      return value;
-    }
-    Map<String, Object> keys = PolicyTree.keys(value);
-    keys.keySet().removeAll(Set.of("words", "name"));
-    keys.replaceAll((key, child) -> withoutWording(child));
-    return keys;
+    return node.map(NationalRules::withoutWording).remove("words", "name");
   }
 
   private void compareStep(ReviewType review, Step step) {
-    Optional<ReviewType> next = is.pathway(review.id());
+    Optional<ReviewType> next = newFramework.pathway(review.id());
     Optional<Step> now = next.flatMap(type -> type.step(step.id()));
     if (next.isEmpty() || now.isEmpty()) {
       return;
     }
-    String at = PolicyTree.pathOf(review, step.id());
+    PolicyPath at = PolicyPath.ofStep(review, step.id());
     for (TimeLimit limit : step.limits()) {
       if (national.contains(limit.rule().id().value())) {
         LimitComparison.weakening(limit, now.get())
-            .ifPresent(how -> add(limit.rule().id().value(), at, at + ".limits", how));
+            .ifPresent(how -> add(limit.rule().id().value(), at, at.child("limits"), how));
       }
     }
     if (step instanceof Step.Decision old && now.get() instanceof Step.Decision decision) {
@@ -318,12 +252,12 @@ final class NationalRules {
     }
     if (national.contains(step.rule().id().value())) {
       compareOrder(review, step, next.get(), now.get())
-          .ifPresent(how -> add(step.rule().id().value(), at, at + ".after", how));
+          .ifPresent(how -> add(step.rule().id().value(), at, at.child("after"), how));
     }
   }
 
   /** Finds new ways to avoid a review in the cases where a national rule requires one. */
-  private void compareOptions(String at, Step.Decision old, Step.Decision now) {
+  private void compareOptions(PolicyPath at, Step.Decision old, Step.Decision now) {
     for (DecisionOption none : old.options()) {
       String rule = none.rule().orElse(old.rule()).id().value();
       if (!none.concepts().contains(OptionRestriction.NO_REVIEW)
@@ -339,7 +273,7 @@ final class NationalRules {
           add(
               rule,
               at,
-              at + ".options." + option.id(),
+              at.child("options").child(option.id()),
               "“" + option.label() + "” can be chosen even when a review is required");
         }
       }
@@ -385,32 +319,32 @@ final class NationalRules {
     return Optional.empty();
   }
 
-  private void report(String rule, String path, String how) {
+  private void report(String rule, PolicyPath path, String how) {
     weakened.add(rule);
     changes(rule, path, path)
         .add(
-            FormErrorFormatter.describeLocation(before, path).replaceFirst("\\?$", "")
+            FormErrorFormatter.describeLocation(before, path.text()).replaceFirst("\\?$", "")
                 + ": "
                 + how);
   }
 
-  private void add(String rule, String at, String setting, String how) {
+  private void add(String rule, PolicyPath at, PolicyPath setting, String how) {
     weakened.add(rule);
     changes(rule, at, setting).add(where(at) + ": " + how);
   }
 
-  private Set<String> changes(String rule, String at, String setting) {
-    places.putIfAbsent(rule, at);
-    settings.computeIfAbsent(rule, id -> new HashSet<>()).add(setting);
+  private Set<String> changes(String rule, PolicyPath at, PolicyPath setting) {
+    places.putIfAbsent(rule, at.text());
+    settings.computeIfAbsent(rule, id -> new HashSet<>()).add(setting.text());
     return changes.computeIfAbsent(rule, id -> new LinkedHashSet<>());
   }
 
-  private String where(String at) {
+  private String where(PolicyPath at) {
     String trail = before.breadcrumb(at);
     return trail.isEmpty() ? "The rule" : trail;
   }
 
-  private static String named(EditablePolicy policy, Object value) {
+  private static String named(EditablePolicy policy, PolicyNode value) {
     return FormErrorFormatter.of(policy).value(value.toString());
   }
 }

@@ -1,17 +1,18 @@
 package org.candour.config.review;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.schema.KeyGroup;
+import org.candour.config.tree.PolicyNode;
 
 /**
  * Merges one agency into another in a policy and its examples. The successor records the former
@@ -21,36 +22,16 @@ public record OrganisationMerge(String former, String successor) {
   static final String TOOK_OVER = "took over";
   private static final String AGENCIES = "agencies";
 
-  /** The policy keys whose values can name an agency. */
-  private static final Set<String> POLICY_KEYS =
-      Set.of(
-          "agency",
-          "who",
-          "tells",
-          "vice",
-          "rotates",
-          "each of",
-          "of",
-          "answered by",
-          "by",
-          "day set by",
-          "opened by");
-
-  /** The example keys whose values are free text or answers, which can only look like an agency. */
-  private static final Set<String> EXAMPLE_TEXT =
-      Set.of("name", "facts", "answers", "answer", "option", "says", "seats");
-
   /** Returns the mergers that a draft makes. */
   static List<OrganisationMerge> between(EditablePolicy base, EditablePolicy draft) {
-    return draft.keys(AGENCIES).keySet().stream()
+    return draft.at(AGENCIES).keys().stream()
         .flatMap(
             id ->
-                draft.keys(AGENCIES + "." + id + "." + TOOK_OVER).keySet().stream()
+                draft.at(AGENCIES + "." + id + "." + TOOK_OVER).keys().stream()
                     .map(former -> new OrganisationMerge(former, id)))
         .filter(
             merge ->
-                base.keys(AGENCIES).containsKey(merge.former())
-                    && !draft.keys(AGENCIES).containsKey(merge.former()))
+                base.at(AGENCIES).has(merge.former()) && !draft.at(AGENCIES).has(merge.former()))
         .toList();
   }
 
@@ -66,10 +47,10 @@ public record OrganisationMerge(String former, String successor) {
   /** Returns why the merger is not possible, by field: {@code organisation} or {@code into}. */
   public Map<String, String> validate(EditablePolicy policy) {
     Map<String, String> errors = new LinkedHashMap<>();
-    if (!policy.keys(AGENCIES).containsKey(former)) {
+    if (!policy.at(AGENCIES).has(former)) {
       errors.put("organisation", "Select the organisation that is closing");
     }
-    if (!policy.keys(AGENCIES).containsKey(successor)) {
+    if (!policy.at(AGENCIES).has(successor)) {
       errors.put("into", "Select the organisation that takes over");
     } else if (successor.equals(former)) {
       errors.put("into", "Select a different organisation to take over");
@@ -82,84 +63,69 @@ public record OrganisationMerge(String former, String successor) {
     return new PolicyText(
         applyTo(policy),
         YamlLayout.of(examples)
-            .flatMap(layout -> layout.value("examples"))
+            .flatMap(layout -> layout.node("examples").optional())
             .map(
                 all ->
-                    YamlEdits.below(
-                        "examples", examples, YamlEdits.between("examples", all, inExamples(all))))
+                    YamlEdits.below("examples", examples, YamlEdits.between(all, inExamples(all))))
             .orElse(examples));
   }
 
   private String applyTo(EditablePolicy policy) {
-    Map<String, Object> agencies = policy.keys(AGENCIES);
-    Map<String, Object> old = PolicyTree.keys(agencies.remove(former));
-    Map<String, Object> next = PolicyTree.keys(agencies.get(successor));
-    String oldName = old.getOrDefault("name", former).toString();
-    next.putIfAbsent("name", successor);
-    List<?> tags =
-        Stream.of(next, old)
-            .flatMap(agency -> PolicyTree.items(agency.getOrDefault("is", List.of())).stream())
-            .distinct()
-            .toList();
-    if (tags.size() > PolicyTree.items(next.getOrDefault("is", List.of())).size()) {
+    PolicyNode agencies = policy.at(AGENCIES);
+    PolicyNode old = agencies.get(former);
+    PolicyNode next = agencies.remove(former).open(successor).putIfAbsent("name", successor);
+    String oldName = old.findText("name").orElse(former);
+    List<PolicyNode> tags =
+        Stream.of(next, old).flatMap(agency -> agency.items("is").stream()).distinct().toList();
+    if (tags.size() > next.items("is").size()) {
       next.put("is", tags);
     }
-    Map<String, Object> tookOver = PolicyTree.keys(next.get(TOOK_OVER));
-    tookOver.putAll(PolicyTree.keys(old.get(TOOK_OVER)));
-    tookOver.put(former, oldName);
-    next.put(TOOK_OVER, tookOver);
-    agencies.put(successor, next);
-    Map<String, Object> root = policy.keys("");
-    Map<String, Object> merged =
-        PolicyTree.keys(
-            inPolicy("", root, oldName, next.get("name") + " (formerly " + oldName + ")"));
-    merged.put(AGENCIES, agencies);
-    merged.computeIfPresent("examples", (key, all) -> inExamples(all));
-    return YamlEdits.applyAll(policy.layout(), YamlEdits.between("", root, merged));
+    next.open(TOOK_OVER).putAll(old.get(TOOK_OVER)).put(former, oldName);
+    PolicyNode merged =
+        inPolicy(policy.root(), oldName, next.get("name") + " (formerly " + oldName + ")")
+            .put(AGENCIES, agencies);
+    if (merged.has("examples")) {
+      merged.put("examples", inExamples(merged.get("examples")));
+    }
+    return YamlEdits.applyAll(policy.layout(), YamlEdits.between(policy.root(), merged));
   }
 
   /** Repoints references, and renames the seats that were named after the former agency. */
-  private Object inPolicy(String key, Object value, String oldName, String newName) {
-    if (value instanceof List<?> items) {
-      return withoutRepeatedSuccessor(
-          items.stream().map(item -> inPolicy(key, item, oldName, newName)).toList());
+  private PolicyNode inPolicy(PolicyNode node, String oldName, String newName) {
+    if (node.is(former) && KeyGroup.AGENCY_REFERENCES.contains(node.key())) {
+      return PolicyNode.of(successor);
     }
-    if (value instanceof Map<?, ?>) {
-      Map<String, Object> keys = PolicyTree.keys(value);
-      if (former.equals(keys.get("agency"))) {
-        keys.replace("name", oldName, newName);
+    PolicyNode merged = node.map(inner -> inPolicy(inner, oldName, newName));
+    if (node.get("agency").is(former) && node.get("name").is(oldName)) {
+      merged.put("name", newName);
+    }
+    return withoutRepeatedSuccessor(merged);
+  }
+
+  private PolicyNode inExamples(PolicyNode node) {
+    if (node.isText()) {
+      // An expected chronology entry is an agency followed by a date.
+      return PolicyNode.of(
+          node.text()
+              .replaceFirst(
+                  "^" + Pattern.quote(former) + "(?=$| \\d)", Matcher.quoteReplacement(successor)));
+    }
+    return withoutRepeatedSuccessor(
+        node.map(
+            key -> key.equals(former) ? successor : key,
+            inner -> KeyGroup.EXAMPLE_TEXT.contains(inner.key()) ? inner : inExamples(inner)));
+  }
+
+  private PolicyNode withoutRepeatedSuccessor(PolicyNode node) {
+    if (!node.isList()) {
+      return node;
+    }
+    List<PolicyNode> kept = new ArrayList<>();
+    for (PolicyNode item : node.items()) {
+      if (!item.is(successor) || !kept.contains(item)) {
+        kept.add(item);
       }
-      keys.replaceAll((name, child) -> inPolicy(name, child, oldName, newName));
-      return keys;
     }
-    return POLICY_KEYS.contains(key) && value.equals(former) ? successor : value;
-  }
-
-  private Object inExamples(Object value) {
-    if (value instanceof List<?> items) {
-      return withoutRepeatedSuccessor(items.stream().map(this::inExamples).toList());
-    }
-    if (value instanceof Map<?, ?>) {
-      Map<String, Object> keys = new LinkedHashMap<>();
-      PolicyTree.keys(value)
-          .forEach(
-              (key, child) ->
-                  keys.put(
-                      key.equals(former) ? successor : key,
-                      EXAMPLE_TEXT.contains(key) ? child : inExamples(child)));
-      return keys;
-    }
-    // An expected chronology entry is an agency followed by a date.
-    return value
-        .toString()
-        .replaceFirst(
-            "^" + Pattern.quote(former) + "(?=$| \\d)", Matcher.quoteReplacement(successor));
-  }
-
-  private List<Object> withoutRepeatedSuccessor(List<Object> items) {
-    return IntStream.range(0, items.size())
-        .filter(i -> !items.get(i).equals(successor) || items.indexOf(successor) == i)
-        .mapToObj(items::get)
-        .toList();
+    return PolicyNode.of(kept);
   }
 }

@@ -2,15 +2,17 @@ package org.candour.config.review;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.SharedRule;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.review.DraftQuestion.Choice;
 import org.candour.config.review.DraftQuestion.Kind;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 
@@ -59,12 +61,10 @@ final class PolicyPrompts {
             "",
             true),
         (text, answer) -> {
-          Map<String, Object> reasons =
-              EditablePolicy.of(text).orElseThrow().keys(NationalRuleParser.DEPARTURES);
+          PolicyNode reasons =
+              EditablePolicy.of(text).orElseThrow().at(NationalRuleParser.DEPARTURES).orEmpty();
           reasons.put(departure.rule(), answer.text());
-          return answer.text().isEmpty()
-              ? text
-              : PolicyTree.set(text, "", NationalRuleParser.DEPARTURES, reasons);
+          return answer.text().isEmpty() ? text : YamlEdits.set(text, reasons.path(), reasons);
         });
   }
 
@@ -80,7 +80,7 @@ final class PolicyPrompts {
   }
 
   private static Prompt dropped(ReviewType review, UnreachableSteps.Finding finding, Step closer) {
-    String at = PolicyTree.pathOf(review, finding.step());
+    PolicyPath at = PolicyPath.ofStep(review, finding.step());
     Step step = review.step(finding.step()).orElseThrow();
     List<String> continuing =
         UnreachableSteps.outcomes(closer).stream()
@@ -105,35 +105,30 @@ final class PolicyPrompts {
                     + " be asked for, because "
                     + finding.why()
                     + "."),
-            at,
+            at.text(),
             choices,
             "",
             "",
             step.rule().national()),
         (text, answer) ->
             answer.choice().equals(KEEP)
-                ? PolicyTree.set(text, at, "even when closed", "yes")
+                ? YamlEdits.set(text, at.child("even when closed"), "yes")
                 : following(text, at, closer.id(), continuing));
   }
 
   /** Makes a step follow only these outcomes of an earlier one. */
-  private static String following(String text, String at, String earlier, List<String> outcomes) {
-    Map<String, Object> step = EditablePolicy.of(text).orElseThrow().keys(at);
+  private static String following(
+      String text, PolicyPath at, String earlier, List<String> outcomes) {
+    PolicyNode step = EditablePolicy.of(text).orElseThrow().at(at);
+    PolicyNode narrowed = PolicyNode.empty().put(earlier, outcomes);
     String changed = text;
     for (String key : List.of("after", "after one of")) {
-      if (step.get(key) != null) {
-        changed =
-            PolicyTree.set(
-                changed,
-                at,
-                key,
-                PolicyTree.items(step.get(key)).stream()
-                    .map(
-                        way ->
-                            way.equals(earlier) || PolicyTree.keys(way).containsKey(earlier)
-                                ? Map.of(earlier, outcomes)
-                                : way)
-                    .toList());
+      if (step.has(key)) {
+        List<PolicyNode> links =
+            step.items(key).stream()
+                .map(link -> link.is(earlier) || link.has(earlier) ? narrowed : link)
+                .toList();
+        changed = YamlEdits.set(changed, at.child(key), links);
       }
     }
     return changed;
@@ -184,11 +179,12 @@ final class PolicyPrompts {
    * @param at the path of the section that got its own rule
    */
   static Optional<Prompt> shared(EditablePolicy policy, String rule, String at) {
-    List<String> others = new SharedRule(policy, rule).places();
+    String own = policy.at(at).text("rule");
+    List<PolicyPath> others = new SharedRule(policy, rule).places();
     if (others.isEmpty()
         || policy.ruleDefinitionPath(rule).isEmpty()
-        || !policy.keys(at).containsKey("says")
-        || !(policy.keys(at).get("rule") instanceof String own)
+        || !policy.at(at).has("says")
+        || own.isEmpty()
         || own.equals(rule)) {
       return Optional.empty();
     }

@@ -24,7 +24,7 @@ class ThreeWayMergeTest {
     String myText =
         BASE.replace("two: { name: Second }", "three: {}").replace("police]", "police, b]");
     ThreeWayMerge merge = ThreeWayMerge.of(BASE, theirText, myText);
-    assertEquals(List.of(), merge.clashes());
+    assertEquals(List.of(), merge.conflicts());
     assertEquals(
         theirText.replace("a]", "a, b]").replace("two: { name: Second }", "three: {}"),
         merge.text());
@@ -39,7 +39,7 @@ class ThreeWayMergeTest {
     ThreeWayMerge both = ThreeWayMerge.of(base, base.replace("Last", "Final"), mine);
 
     assertThat(merged).containsSubsequence("Theirs", "First", "Last");
-    assertThat(both.clashes()).isEmpty();
+    assertThat(both.conflicts()).isEmpty();
     assertThat(both.text()).contains("First", "Final");
   }
 
@@ -58,9 +58,9 @@ class ThreeWayMergeTest {
     String myText = BASE.replace("First", "Number one").replace("Second", "Number two");
     ThreeWayMerge merge = ThreeWayMerge.of(BASE, theirText, myText);
     assertEquals(theirText.replace("Second", "Number two"), merge.text());
-    ThreeWayMerge.Conflict clash = merge.clashes().get(0);
+    ThreeWayMerge.Conflict clash = merge.conflicts().get(0);
     assertEquals("steps.one.name", clash.path());
-    assertEquals(Optional.of("The first"), clash.theirs());
+    assertEquals(Optional.of("The first"), clash.newestValue());
     assertEquals(Optional.of("Number one"), clash.mine());
     assertEquals(myText, clash.applyMineTo(merge.text()));
   }
@@ -69,18 +69,18 @@ class ThreeWayMergeTest {
   void aChangeAndADeletionConflict() {
     String gone = BASE.replace("  one: { name: First, who: council }\n", "");
     String changed = BASE.replace("First", "The first");
-    ThreeWayMerge.Conflict back = ThreeWayMerge.of(BASE, gone, changed).clashes().get(0);
+    ThreeWayMerge.Conflict back = ThreeWayMerge.of(BASE, gone, changed).conflicts().get(0);
     assertEquals("steps.one", back.path());
-    assertEquals(Optional.empty(), back.theirs());
+    assertEquals(Optional.empty(), back.newestValue());
     assertEquals(gone + "  one: { name: The first, who: council }\n", back.applyMineTo(gone));
-    ThreeWayMerge.Conflict out = ThreeWayMerge.of(BASE, changed, gone).clashes().get(0);
+    ThreeWayMerge.Conflict out = ThreeWayMerge.of(BASE, changed, gone).conflicts().get(0);
     assertEquals(gone, out.applyMineTo(changed));
   }
 
   @Test
   void unparseableTextConflictsAsAWhole() {
     ThreeWayMerge merge = ThreeWayMerge.of(BASE, BASE.replace("First", "1"), "steps: [");
-    assertEquals("", merge.clashes().get(0).path());
-    assertEquals("steps: [", merge.clashes().get(0).applyMineTo(merge.text()));
+    assertEquals("", merge.conflicts().get(0).path());
+    assertEquals("steps: [", merge.conflicts().get(0).applyMineTo(merge.text()));
   }
 }

@@ -77,7 +77,7 @@ class ChangeSummaryTest {
   @Test
   void of_a_name_is_one_sentence() {
     EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
-    String agency = "agencies." + policy.keys("agencies").keySet().iterator().next();
+    String agency = "agencies." + policy.at("agencies").keys().iterator().next();
     String renamed = new YamlEdit.Put(agency + ".name", "Another name").applyTo(policy.yaml());
     List<Changed> changes =
         PolicyChanges.between(RewordedRule.read(policy.yaml()), RewordedRule.read(renamed)).all();
@@ -94,7 +94,7 @@ class ChangeSummaryTest {
   @Test
   void of_the_approvers_or_the_working_days_is_reported() {
     EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
-    String post = policy.keys("posts").keySet().iterator().next();
+    String post = policy.at("posts").keys().iterator().next();
     String region =
         policy.layout().value("calendar.bank holidays").equals(Optional.of("scotland"))
             ? "northern-ireland"

@@ -15,6 +15,7 @@ import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Test;
 
 class EditTargetTest {
@@ -31,7 +32,7 @@ class EditTargetTest {
                 for (PolicyStatement policyStatement : clause.statements()) {
                   EditTarget target =
                       EditTarget.of(policy, policyStatement.at(), clause.rule().id().value());
-                  looks.merge(target.look().name(), 1, Integer::sum);
+                  looks.merge(target.editor().name(), 1, Integer::sum);
                   if (!target.hasForm() || !isEditable(policy, target)) {
                     without.add(policyStatement.at() + ": " + policyStatement.message());
                   }
@@ -45,7 +46,7 @@ class EditTargetTest {
   /** Checks that the section exists or can be added to one that does. */
   private static boolean isEditable(EditablePolicy policy, EditTarget target) {
     return policy.layout().has(target.at())
-        || policy.layout().has(EditablePolicy.parentPath(target.at()));
+        || policy.layout().has(PolicyPath.of(target.at()).parent().text());
   }
 
   @Test
@@ -77,11 +78,11 @@ class EditTargetTest {
     List<String> steps =
         policy.layout().paths().stream()
             .filter(path -> path.matches(".*\\.steps\\.[^.]+\\.set by case"))
-            .map(EditablePolicy::parentPath)
+            .map(path -> PolicyPath.of(path).parent().text())
             .toList();
     assertTrue(steps.size() > 1, steps::toString);
     for (String step : steps) {
-      String rule = (String) policy.keys(step).get("rule");
+      String rule = policy.at(step).text("rule");
       assertEquals(
           new EditTarget(EditTarget.EditorKind.FORM, step, "limit keys", ""),
           EditTarget.of(policy, step + ".limits", rule));

@@ -123,15 +123,15 @@ class FieldValidatorTest {
       Optional<String> part = PolicySectionActions.definitionName(at);
       if (part.isPresent() && FENMOOR.layout().value(at).orElse("") instanceof Map<?, ?>) {
         PolicySectionForm form = PolicySectionForm.of(FENMOOR, at, part.get());
-        for (FormField field : form.blanks()) {
+        for (FormField field : form.fields()) {
           boolean offers =
               switch (field.kind()) {
                 case YES_NO, WORD, WORDS, NAME, NAMES, STEPS, AMOUNT -> true;
                 default -> false;
               };
           if (offers
-              && form.value().containsKey(field.key())
-              && fields.add(field.kind() + " " + field.names())) {
+              && form.value().has(field.key())
+              && fields.add(field.kind() + " " + field.binding().references())) {
             PolicyFormSubmission submission =
                 sent(form, Map.of(field.name(), List.of("no such thing")));
             if (form.validate(form.normalise(submission)).stream()
@@ -210,6 +210,6 @@ class FieldValidatorTest {
   private static String saved(PolicySectionForm form, Map<String, List<String>> answers) {
     PolicyFormSubmission submission = form.normalise(sent(form, answers));
     assertEquals(List.of(), form.validate(submission));
-    return YamlEdits.apply(form.text().yaml(), form.edits(submission));
+    return YamlEdits.apply(form.policy().yaml(), form.edits(submission));
   }
 }

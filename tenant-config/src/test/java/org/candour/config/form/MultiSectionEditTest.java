@@ -31,7 +31,7 @@ class MultiSectionEditTest {
     EditablePolicyFixtures.frameworks()
         .forEach(
             policy ->
-                policy.keys("reviews").keySet().stream()
+                policy.at("reviews").keys().stream()
                     .limit(Sample.size(1, 2))
                     .forEach(
                         review -> {
@@ -75,7 +75,7 @@ class MultiSectionEditTest {
       EditablePolicy without = EditablePolicy.of(out.text()).orElseThrow();
       assertTrue(without.layout().has(step), step);
       assertEquals(Optional.empty(), InlineTimeLimit.pathIn(without, step));
-      boolean ends = FENMOOR.keys(step).containsKey("silence means"); // which then needs a fix
+      boolean ends = FENMOOR.at(step).has("silence means"); // which then needs a fix
       assertEquals(ends, !out.named().isEmpty(), step);
     }
   }
@@ -93,7 +93,7 @@ class MultiSectionEditTest {
                     .applyTo(FENMOOR.yaml()))
             .orElseThrow();
     String rule = (String) two.keys(step).get("rule");
-    assertEquals(EditTarget.EditorKind.LIST, EditTarget.of(two, step + ".limits", rule).look());
+    assertEquals(EditTarget.EditorKind.LIST, EditTarget.of(two, step + ".limits", rule).editor());
     List<PolicySectionList.Line> lines = PolicySectionList.of(two, step + ".limits").lines();
     assertEquals(2, lines.size());
     assertEquals(

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.prose.PolicyChanges;
+import org.candour.config.tree.PolicyPath;
 
 /** Benchmarks changing one quorum in the largest framework and describing the result. */
 public final class PolicyChangeBenchmark {
@@ -30,7 +31,7 @@ public final class PolicyChangeBenchmark {
       EditablePolicy revision = EditablePolicy.of(policy.yaml() + "# " + i + "\n").orElseThrow();
       long start = System.nanoTime();
       PolicySectionForm form =
-          PolicySectionForm.of(revision, EditablePolicy.parentPath(at), "quorum");
+          PolicySectionForm.of(revision, PolicyPath.of(at).parent().text(), "quorum");
       Map<String, List<String>> shown = form.currentValues();
       List<String> fewer = shown.get("each-of").subList(1, shown.get("each-of").size());
       String changed =

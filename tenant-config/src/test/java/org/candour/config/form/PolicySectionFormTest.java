@@ -16,6 +16,7 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Test;
 
 class PolicySectionFormTest {
@@ -48,9 +49,7 @@ class PolicySectionFormTest {
   }
 
   private static Optional<String> part(String at) {
-    return SchemaNavigator.published()
-        .at(at)
-        .map(schema -> KeySchema.of(SchemaNavigator.published(), schema))
+    return Optional.of(KeySchema.at(PolicyPath.of(at)))
         .filter(keySchema -> keySchema.kind() == FormField.Kind.PART)
         .flatMap(KeySchema::part)
         .filter(part -> !part.equals("example"));
@@ -126,8 +125,8 @@ class PolicySectionFormTest {
               form.validate(name -> List.of()).stream()
                   .map(PolicyFieldError::name)
                   .collect(Collectors.toSet());
-          form.blanks().stream()
-              .filter(field -> !field.first() && errors.contains(field.name()))
+          form.fields().stream()
+              .filter(field -> !field.primary() && errors.contains(field.name()))
               .forEach(field -> needed.add(form.part() + ": " + field.label()));
         }
       }
@@ -160,7 +159,7 @@ class PolicySectionFormTest {
     all.putAll(answers);
     PolicyFormSubmission submission = name -> all.getOrDefault(name, List.of());
     assertEquals(List.of(), form.validate(submission));
-    String changed = YamlEdits.apply(form.text().yaml(), form.edits(submission));
+    String changed = YamlEdits.apply(form.policy().yaml(), form.edits(submission));
     List<FrameworkError> errors =
         new FrameworkReader().read(changed.getBytes(StandardCharsets.UTF_8)).frameworkErrors();
     assertTrue(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.config.form.FormField.Kind;
+import org.candour.config.tree.PolicyNode;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,8 +29,8 @@ class ReferenceOptionsTest {
               for (String at : policy.layout().paths()) {
                 PolicySectionActions.definitionName(at)
                     .filter(part -> policy.layout().value(at).orElse("") instanceof Map<?, ?>)
-                    .filter(part -> !part.equals("example") && !policy.keys(at).isEmpty())
-                    .filter(part -> !PolicySectionActions.of(policy, at).what().isEmpty())
+                    .filter(part -> !part.equals("example") && policy.at(at).hasKeys())
+                    .filter(part -> !PolicySectionActions.of(policy, at).itemName().isEmpty())
                     .ifPresent(part -> missing(policy, at, part, missing));
               }
             });
@@ -39,18 +40,15 @@ class ReferenceOptionsTest {
   private static void missing(EditablePolicy policy, String at, String part, Set<String> missing) {
     PolicySectionForm form = PolicySectionForm.of(policy, at, part);
     List<FormField> asked = new ArrayList<>();
-    now(form.blanks(), form.value(), asked);
+    now(form.fields(), form.value(), asked);
     for (FormField field : asked) {
       boolean chooses = field.kind() == Kind.NAME || field.kind() == Kind.NAMES;
-      if (chooses && form.value().containsKey(field.key()) && !field.key().equals("tells")) {
+      if (chooses && form.value().has(field.key()) && !field.key().equals("tells")) {
         List<String> offered =
-            policy.lexicon().options(field.names(), at, form.value()).stream()
-                .map(PolicyFormOption::value)
-                .toList();
+            new FieldOptions(form).of(field).stream().map(PolicyFormOption::value).toList();
         FieldValueMapper.toFormValues(field, form.value().get(field.key())).stream()
             .filter(
-                reference ->
-                    !reference.equals(FieldValueMapper.AS_IT_IS) && !offered.contains(reference))
+                reference -> !reference.equals(FormField.AS_IT_IS) && !offered.contains(reference))
             .filter(
                 reference -> !reference.startsWith("next meeting of ")) // offered without "after"
             .forEach(
@@ -60,11 +58,11 @@ class ReferenceOptionsTest {
     }
   }
 
-  private static void now(List<FormField> blanks, Map<?, ?> value, List<FormField> asked) {
-    for (FormField field : blanks) {
+  private static void now(List<FormField> fields, PolicyNode value, List<FormField> asked) {
+    for (FormField field : fields) {
       if (field.kind() == Kind.WHICH) {
         PolicySectionForm.currentBranch(field, value)
-            .ifPresent(branch -> now(branch.blanks(), value, asked));
+            .ifPresent(branch -> now(branch.fields(), value, asked));
       } else {
         asked.add(field);
       }
@@ -104,12 +102,12 @@ class ReferenceOptionsTest {
     assertEquals(Set.of(), without);
   }
 
-  private static void textOnly(List<FormField> blanks, Set<String> found) {
-    for (FormField field : blanks) {
+  private static void textOnly(List<FormField> fields, Set<String> found) {
+    for (FormField field : fields) {
       if (field.kind() == Kind.TEXT_ONLY) {
         found.add(field.key());
       }
-      field.branches().forEach(branch -> textOnly(branch.blanks(), found));
+      field.branches().forEach(branch -> textOnly(branch.fields(), found));
     }
   }
 }

@@ -12,6 +12,8 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicySearch;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Test;
 
 class SectionFormDefaultsTest {
@@ -31,7 +33,7 @@ class SectionFormDefaultsTest {
   private static EditablePolicy saved(PolicySectionForm form, Map<String, String> typed) {
     PolicyFormSubmission submission = filled(form, typed);
     assertThat(form.validate(submission)).isEmpty();
-    String text = YamlEdits.apply(form.text().yaml(), form.edits(submission));
+    String text = YamlEdits.apply(form.policy().yaml(), form.edits(submission));
     assertThat(ParsedDraft.of(text, UploadContext.unknown()).frameworkErrors()).isEmpty();
     return EditablePolicy.of(text).orElseThrow();
   }
@@ -40,7 +42,8 @@ class SectionFormDefaultsTest {
   void a_new_panel_or_review_type_needs_only_its_settings_and_has_no_errors() {
     assertThat(
             saved(PolicySectionForm.adding(template, "bodies", "body"), Map.of("name", "Board"))
-                .keys("bodies.board"))
+                .at("bodies.board")
+                .asMap())
         .containsEntry("rule", "LOCAL-01")
         .containsEntry("cites", "Local procedures")
         .containsEntry("quorum", "not set");
@@ -48,7 +51,8 @@ class SectionFormDefaultsTest {
             saved(
                     PolicySectionForm.adding(template, "reviews", "review"),
                     Map.of("name", "Learning circle", "concept", "learning review"))
-                .keys("reviews.learning-circle"))
+                .at("reviews.learning-circle")
+                .asMap())
         .containsKey("referral");
   }
 
@@ -129,11 +133,14 @@ class SectionFormDefaultsTest {
     assertThat(
             template
                 .lexicon()
-                .options(List.of("agencies", "tags", "steps", "planned"), STEP, Map.of()))
+                .options(
+                    List.of("agencies", "tags", "steps", "planned"),
+                    PolicyPath.of(STEP),
+                    PolicyNode.MISSING))
         .extracting(option -> option.label().toLowerCase(Locale.UK))
         .doesNotHaveDuplicates();
     assertThat(FormFieldFactory.of("agenda item").all())
-        .allSatisfy(field -> assertThat(field.words()).doesNotHaveDuplicates());
+        .allSatisfy(field -> assertThat(field.options()).doesNotHaveDuplicates());
   }
 
   @Test

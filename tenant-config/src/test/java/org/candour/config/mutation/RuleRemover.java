@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.candour.config.schema.KeyGroup;
 import org.candour.config.yaml.YamlNode;
 
 /**
@@ -13,9 +13,6 @@ import org.candour.config.yaml.YamlNode;
  * carries it. Required keys become "not set", and everything else keeps its meaning.
  */
 final class RuleRemover {
-  private static final Set<String> RULE_DEFINITION_KEYS =
-      Set.of("rule", "says", "cites", "level", "assumed", "set aside by");
-  private static final Set<String> REQUIRED_KEYS = Set.of("quorum", "chair", "decides by");
 
   private final YamlNode.Keys original;
   private final String rule;
@@ -53,7 +50,7 @@ final class RuleRemover {
 
   private static Optional<YamlNode> replacementFor(YamlNode.Keys keys, String path) {
     String last = last(path);
-    if (REQUIRED_KEYS.contains(last) && !path.matches("bodies\\.[^.]+\\.business\\..*")) {
+    if (KeyGroup.BODY_SETTINGS.contains(last) && !path.matches("bodies\\.[^.]+\\.business\\..*")) {
       return Optional.of(YamlTreeTransforms.textAt(keys, "not set"));
     }
     if (last.equals("extension")) {
@@ -84,7 +81,7 @@ final class RuleRemover {
   /** Keeps a section that others refer to, but attaches it to an informational placeholder rule. */
   private static YamlNode.Keys withPlaceholderRule(YamlNode.Keys keys) {
     YamlNode.Keys bare =
-        YamlTreeTransforms.without(keys, RULE_DEFINITION_KEYS.toArray(String[]::new));
+        YamlTreeTransforms.without(keys, KeyGroup.RULE_DEFINITION.keys().toArray(String[]::new));
     bare = YamlTreeTransforms.without(bare, "also carries");
     return YamlTreeTransforms.with(bare, "rule", YamlTreeTransforms.textAt(keys, NOTHING));
   }
@@ -118,7 +115,7 @@ final class RuleRemover {
 
   private static YamlNode.Keys ruleDefinition(YamlNode.Keys keys) {
     Map<String, YamlNode.Entry> definition = new LinkedHashMap<>(keys.entries());
-    definition.keySet().retainAll(RULE_DEFINITION_KEYS);
+    definition.keySet().retainAll(KeyGroup.RULE_DEFINITION.keys());
     return new YamlNode.Keys(YamlTreeTransforms.noLocation(), definition);
   }
 

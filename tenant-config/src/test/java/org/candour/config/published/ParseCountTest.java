@@ -73,7 +73,7 @@ class ParseCountTest {
     ParsedDraft base = ParsedDraft.of(published, UPLOAD);
     ParsedDraft seen = ParsedDraft.of(draft, UPLOAD);
     EditablePolicy policy = EditablePolicy.of(draft).orElseThrow();
-    String at = "agencies." + policy.keys("agencies").keySet().iterator().next();
+    String at = "agencies." + policy.at("agencies").keys().iterator().next();
     PolicySectionForm form = PolicySectionForm.of(policy, at, "agency");
     Map<String, List<String>> values = new HashMap<>(form.currentValues());
     values.put("name", List.of(name));

@@ -202,9 +202,9 @@ class DraftReviewTest {
         new OrganisationMerge("care-board", "hospitals")
             .applyTo(editable(TEMPLATE.text()), TEMPLATE.examples());
 
-    assertThat(editable(merged.text()).keys("bodies.safeguarding-partners.seats.health"))
+    assertThat(editable(merged.text()).at("bodies.safeguarding-partners.seats.health").asMap())
         .containsEntry("agency", "hospitals");
-    assertThat(editable(merged.text()).keys("agencies.hospitals"))
+    assertThat(editable(merged.text()).at("agencies.hospitals").asMap())
         .containsEntry("is", List.of("health-partner", "safeguarding-partner"));
     assertThat(review(TEMPLATE, merged).questions().all()).isEmpty();
   }

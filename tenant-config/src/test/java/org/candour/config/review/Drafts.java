@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.tree.PolicyPath;
 
 /** Builds drafts for tests by editing a policy's text. */
 final class Drafts {
   private Drafts() {}
 
   static String put(String text, String path, Object value) {
-    return PolicyTree.set(
-        text, EditablePolicy.parentPath(path), path.substring(path.lastIndexOf('.') + 1), value);
+    return YamlEdits.set(text, PolicyPath.of(path), value);
   }
 
   static String remove(String text, String path) {

@@ -16,6 +16,7 @@ import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.published.YamlPolicyTexts;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ class NationalRulesTest {
               .layout()
               .value("national rules")
               .orElseThrow();
-      assertThat(PolicyTree.items(marked))
+      assertThat(PolicyNode.of(marked).texts())
           .allMatch(id -> rules.containsKey(id) && rules.get(id).national());
     }
   }

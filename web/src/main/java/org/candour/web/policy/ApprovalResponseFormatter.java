@@ -6,6 +6,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PolicyEvent.PolicyApproved;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
 /** Describes the responses to a version that was sent for approval: who responded, when and why. */
@@ -22,20 +23,16 @@ public final class ApprovalResponseFormatter {
   }
 
   private static String describe(JournalEntry entry, Map<String, String> names) {
-    String by = entry.metadata().by().person().value();
-    String did =
-        entry.event() instanceof PolicyApproved
-            ? " approved it on "
-            : entry.event() instanceof PolicyReturned
-                ? " returned it for changes on "
-                : " withdrew it on ";
-    String message =
-        names.getOrDefault(by, by)
-            + did
-            + LondonTime.format(LondonTime.dayOf(entry.metadata().recorded()));
-    return entry.event() instanceof PolicyApproved
-        ? message + "."
-        : message + ": “" + reason(entry) + "”";
+    String name = PersonNames.nameOf(names, entry.metadata().by().person());
+    String day = LondonTime.format(LondonTime.dayOf(entry.metadata().recorded()));
+    if (entry.event() instanceof PolicyApproved) {
+      return name + " approved it on " + day + ".";
+    }
+    String action =
+        entry.event() instanceof PolicyReturned
+            ? " returned it for changes on "
+            : " withdrew it on ";
+    return name + action + day + ": “" + reason(entry) + "”";
   }
 
   private static String reason(JournalEntry entry) {

@@ -4,9 +4,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.candour.application.common.command.Outcome;
+import java.util.function.Supplier;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
@@ -15,11 +16,10 @@ import org.candour.domain.rule.Reason;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Undoes a change to the draft, asking first if the same sections have been changed since. */
 @ApplicationScoped
@@ -44,16 +44,30 @@ public class DraftUndoHandler {
         upTo > 0
             ? new PolicyDraftCommand.UndoUpTo(draft, revision, upTo)
             : new PolicyDraftCommand.UndoRevision(draft, revision);
-    Outcome<DraftView> outcome =
-        draftService.execute(caller.user(), command, CommandOptionFields.options(formData));
+
     String home = Urls.of("p", caller.user().partnership().value(), "policy", "draft");
-    if (outcome instanceof Outcome.Changed<DraftView> since) {
-      return show(409, caller, conflictPage(caller, since.current(), revision, home));
-    }
-    return OutcomePage.of(
-        outcome,
-        view -> newest(view) == before ? show(422, caller, nothingToUndo(home)) : done.apply(view),
-        (status, reasons) -> show(status, caller, refused(reasons, home)));
+
+    // The reasons are the text of the page, which has no fields and no error summary.
+    List<Reason> refusal = new ArrayList<>();
+    FormFlow flow =
+        flow(caller, () -> refused(refusal, home))
+            .refusals(
+                reasons -> {
+                  refusal.addAll(reasons);
+                  return List.of();
+                });
+    return flow.submit(
+        formData,
+        options -> DraftAttempt.of(draftService.execute(caller.user(), command, options)),
+        attempt -> {
+          if (attempt.conflicted()) {
+            return flow(caller, () -> conflictPage(caller, attempt.draft(), revision, home))
+                .conflict(formData, List.of());
+          }
+          return newest(attempt.draft()) == before
+              ? flow(caller, () -> nothingToUndo(home)).reject(formData, List.of())
+              : done.apply(attempt.draft());
+        });
   }
 
   private static int newest(DraftView draft) {
@@ -86,12 +100,15 @@ public class DraftUndoHandler {
         home);
   }
 
-  private Response show(int status, Caller caller, UndoPage page) {
-    return PageResponses.show(
-        status,
-        "policy/undo.vm",
-        Page.of(caller, MenuSection.POLICY, page.title())
-            .withBreadcrumbs(Link.to("Draft", page.draft())),
-        page);
+  private static FormFlow flow(Caller caller, Supplier<UndoPage> explanation) {
+    return FormFlow.of(
+        form -> {
+          UndoPage page = explanation.get();
+          return new FormPage(
+              "policy/undo.vm",
+              Page.of(caller, MenuSection.POLICY, page.title())
+                  .withBreadcrumbs(Link.to("Draft", page.draft())),
+              page);
+        });
   }
 }

@@ -57,7 +57,7 @@ public class PolicyController extends AbstractController {
                 PlainPolicy.of(caller.framework()),
                 Optional.of(caller.framework()),
                 policyUrl(caller),
-                caller.inBusinessUnit() ? policyUrl(caller) + "/draft/part" : "",
+                caller.canEditPolicy() ? policyUrl(caller) + "/draft/part" : "",
                 () -> new PolicyReader.Header(next(caller), actionLinks(caller), update(caller)),
                 () -> warnings(caller))
             .open(Page.of(caller, MenuSection.POLICY, PolicyPage.TITLE), section, query)
@@ -76,7 +76,7 @@ public class PolicyController extends AbstractController {
   private List<Link> actionLinks(Caller caller) {
     String policy = policyUrl(caller);
     List<Link> links = new ArrayList<>();
-    if (caller.inBusinessUnit()) {
+    if (caller.canEditPolicy()) {
       links.add(
           new Link(
               draftService

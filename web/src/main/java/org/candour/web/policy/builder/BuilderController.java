@@ -9,8 +9,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -20,12 +18,14 @@ import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.FormValues;
 import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.tree.PolicyPath;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.policy.parts.DraftLoader;
 import org.candour.web.policy.parts.DraftSaver;
@@ -64,16 +64,17 @@ public class BuilderController extends AbstractController {
       return PageResponses.redirectTo(draft.pathwayUrl(path()));
     }
     FormData query = new FormData(here.getQueryParameters());
-    MultivaluedMap<String, String> values = new MultivaluedHashMap<>();
-    form.get().values().asMap().forEach(values::addAll);
+    FormData values = FormData.empty();
+    values.fields().putAll(form.get().values().asMap());
     if (!query.all(PathwayPageFactory.FOLLOWS).isEmpty()) {
-      values.put(PathwayStepForm.AFTER, query.all(PathwayPageFactory.FOLLOWS));
+      values = values.with(PathwayStepForm.AFTER, query.all(PathwayPageFactory.FOLLOWS));
     }
-    values.put(PathwayStepForm.BEFORE, query.all(PathwayPageFactory.PRECEDES));
-    values.putSingle(OpenDraft.BACK, query.text(OpenDraft.BACK));
-    values.putSingle("saved", query.text("saved"));
-    return show(
-        200, draft, form.get(), new FormData(values), draft.draft().draft().revision(), List.of());
+    return flow(draft, form.get(), draft.newestRevision())
+        .show(
+            values
+                .with(PathwayStepForm.BEFORE, query.all(PathwayPageFactory.PRECEDES))
+                .with(OpenDraft.BACK, query.text(OpenDraft.BACK))
+                .with("saved", query.text("saved")));
   }
 
   @POST
@@ -83,36 +84,22 @@ public class BuilderController extends AbstractController {
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
     BuilderForm form = BuilderForm.at(policy, path()).orElseThrow(NotFoundException::new);
+    FormFlow flow = flow(draft, form, seen);
     if (!formData.text(BuilderForm.MORE).isEmpty()) {
-      return show(200, draft, form, formData, seen, List.of());
+      return flow.show(formData);
     }
     BuilderForm.Result result = form.submit(formData::all);
     if (!result.errors().isEmpty()) {
-      return show(
-          422,
-          draft,
-          form,
-          formData,
-          seen,
-          result.errors().stream()
-              .map(
-                  error ->
-                      FieldError.input(
-                          error.name().isEmpty() ? "" : PolicyFieldView.id(error.name()),
-                          error.message()))
-              .toList());
+      return flow.reject(formData, PolicyFieldView.errors(result.errors()));
     }
     String next = nextUrl(draft, formData, result.path());
     if (result.text().equals(policy.yaml())) {
       return PageResponses.redirectTo(next);
     }
-    return saver.save(
-        draft,
-        formData,
-        result.text(),
-        revision -> OpenDraft.withSaved(next, revision),
-        (status, errors) ->
-            showOnNewestRevision(status, drafts.open(caller()), form, formData, errors));
+    return saver
+        .submit(draft, formData, flow)
+        .onConflict(errors -> showOnNewestRevision(form, formData, errors))
+        .save(result.text(), revision -> OpenDraft.withSaved(next, revision));
   }
 
   private Optional<BuilderForm> newestForm(OpenDraft draft) {
@@ -125,7 +112,7 @@ public class BuilderController extends AbstractController {
     return switch (moved ? "stay" : formData.text(THEN)) {
       case "stay" -> draft.builderUrl(path());
       case "questions" -> draft.builderUrl(changed + ".asks");
-      case "step" -> nextStepUrl(draft, formData, EditablePolicy.lastSegment(changed));
+      case "step" -> nextStepUrl(draft, formData, PolicyPath.of(changed).key());
       default -> BuilderPageFactory.returnUrl(draft, formData, path());
     };
   }
@@ -146,48 +133,31 @@ public class BuilderController extends AbstractController {
    * colleague changed in the other fields.
    */
   private Response showOnNewestRevision(
-      int status, OpenDraft now, BuilderForm opened, FormData formData, List<FieldError> errors) {
+      BuilderForm opened, FormData formData, List<FieldError> errors) {
+    OpenDraft now = drafts.open(caller());
     Optional<BuilderForm> newest = newestForm(now);
     if (newest.isEmpty()) {
-      return show(status, now, opened, formData, DraftSaver.baseRevision(now, formData), errors);
+      return flow(now, opened, DraftSaver.baseRevision(now, formData)).conflict(formData, errors);
     }
     FormValues before = opened.values();
-    MultivaluedMap<String, String> merged = new MultivaluedHashMap<>();
-    formData.fields().forEach(merged::addAll);
-    newest
-        .get()
-        .values()
-        .asMap()
-        .forEach(
-            (name, values) -> {
-              if (FormValues.same(formData.all(name), before.all(name))) {
-                merged.put(name, values);
-              }
-            });
-    boolean inserting = status == 409 && !formData.all(PathwayStepForm.BEFORE).isEmpty();
-    return show(
-        status,
-        now,
-        newest.get(),
-        new FormData(merged),
-        now.draft().draft().revision(),
-        inserting
-            ? List.of(FieldError.input(PolicyFieldView.id(PathwayStepForm.AFTER), PLACE_TAKEN))
-            : errors);
+    FormValues current = newest.get().values();
+    FormData merged = formData;
+    for (String name : current.asMap().keySet()) {
+      if (FormValues.same(formData.all(name), before.all(name))) {
+        merged = merged.with(name, current.all(name));
+      }
+    }
+    boolean inserting = !formData.all(PathwayStepForm.BEFORE).isEmpty();
+    return flow(now, newest.get(), now.newestRevision())
+        .conflict(
+            merged,
+            inserting
+                ? List.of(PolicyFieldView.error(PathwayStepForm.AFTER, PLACE_TAKEN))
+                : errors);
   }
 
-  private Response show(
-      int status,
-      OpenDraft draft,
-      BuilderForm form,
-      FormData formData,
-      int seen,
-      List<FieldError> errors) {
-    BuilderPageFactory factory = new BuilderPageFactory(draft, path(), form, formData, errors);
-    return PageResponses.show(
-        status,
-        "policy/builder/form.vm",
-        factory.frame().failing(!errors.isEmpty()),
-        factory.page(seen));
+  private FormFlow flow(OpenDraft draft, BuilderForm builder, int seen) {
+    return FormFlow.of(
+        form -> new BuilderPageFactory(draft, path(), builder, form.data()).page(seen));
   }
 }

@@ -2,7 +2,6 @@ package org.candour.web.policy.builder;
 
 import java.util.List;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.Question;
 import org.candour.web.policy.parts.PolicyFieldView;
 
@@ -24,8 +23,7 @@ public record BuilderPage(
     List<GroupView> groups,
     List<Link> buttons,
     List<Link> links,
-    List<Question> preview,
-    ErrorSummary errors) {
+    List<Question> preview) {
 
   /** A row of the summary list. */
   public record SummaryRow(String key, String value, String href) {}

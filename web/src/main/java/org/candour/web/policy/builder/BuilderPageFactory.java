@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.InputGroup;
 import org.candour.config.builder.PathwayStepForm;
-import org.candour.config.form.EditablePolicy;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
@@ -15,12 +15,12 @@ import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.builder.BuilderPage.GroupView;
 import org.candour.web.policy.builder.BuilderPage.RowView;
 import org.candour.web.policy.parts.OpenDraft;
+import org.candour.web.policy.parts.PolicyFieldViews;
 
 /** Builds the page of a one-page form, with the input so far. */
 final class BuilderPageFactory {
@@ -28,17 +28,16 @@ final class BuilderPageFactory {
   private final String path;
   private final BuilderForm form;
   private final FormData formData;
-  private final List<FieldError> errors;
+
   private final Optional<Framework> framework;
   private final Optional<ReviewType> review;
 
-  BuilderPageFactory(
-      OpenDraft draft, String path, BuilderForm form, FormData formData, List<FieldError> errors) {
+  BuilderPageFactory(OpenDraft draft, String path, BuilderForm form, FormData formData) {
     this.draft = draft;
     this.path = path;
     this.form = form;
     this.formData = formData;
-    this.errors = errors;
+
     this.framework = draft.read().lenientFramework();
     this.review = framework.flatMap(read -> EditorHeader.reviewAt(read, path));
   }
@@ -59,7 +58,7 @@ final class BuilderPageFactory {
     return draft.returnUrl(formData).orElse(usual);
   }
 
-  Page frame() {
+  private Page frame() {
     Link[] trail =
         Stream.concat(
                 Stream.of(Link.to("Change your policy", draft.chaptersUrl())),
@@ -68,9 +67,13 @@ final class BuilderPageFactory {
     return draft.page(form.title(), trail);
   }
 
-  BuilderPage page(int seen) {
+  FormPage page(int seen) {
+    return new FormPage("policy/builder/form.vm", frame(), view(seen));
+  }
+
+  private BuilderPage view(int seen) {
     boolean criteria = path.endsWith(".tests");
-    InputViews views = new InputViews(draft, formData, errors);
+    PolicyFieldViews views = new PolicyFieldViews(PolicyFieldViews.Style.BUILDER, draft, formData);
     Optional<SettingsSummary> summary =
         review.map(type -> new SettingsSummary(draft, framework.orElseThrow(), type, path));
     return new BuilderPage(
@@ -88,8 +91,7 @@ final class BuilderPageFactory {
         form.inputs(formData::all).stream().map(group -> group(group, views)).toList(),
         buttons(),
         links(),
-        summary.map(SettingsSummary::preview).orElse(List.of()),
-        ErrorSummary.of(errors));
+        summary.map(SettingsSummary::preview).orElse(List.of()));
   }
 
   private String url() {
@@ -97,10 +99,10 @@ final class BuilderPageFactory {
   }
 
   private boolean addsStep() {
-    return path.matches("reviews\\.[^.]+\\.steps|case duties");
+    return PolicyPath.of(path).isStepList();
   }
 
-  private GroupView group(InputGroup group, InputViews views) {
+  private GroupView group(InputGroup group, PolicyFieldViews views) {
     List<String> movable =
         group.rows().stream().map(InputGroup.Row::moveKey).filter(key -> !key.isEmpty()).toList();
     List<RowView> rows = new ArrayList<>();
@@ -109,7 +111,7 @@ final class BuilderPageFactory {
       rows.add(
           new RowView(
               row.title(),
-              views.all(row.inputs()),
+              views.of(row.inputs()),
               position > 0 ? row.moveKey() : "",
               position >= 0 && position < movable.size() - 1 ? row.moveKey() : "",
               row.settingsPath().isEmpty()
@@ -122,13 +124,13 @@ final class BuilderPageFactory {
         group.hint(),
         rows,
         group.addAnother(),
-        views.all(group.inputs()),
+        views.of(group.inputs()),
         group.id().equals("quorum") ? recommendedQuorum() : "");
   }
 
   private String recommendedQuorum() {
     return framework
-        .map(read -> read.bodies().get(EditablePolicy.lastSegment(path)))
+        .map(read -> read.bodies().get(PolicyPath.of(path).key()))
         .map(Constitution::quorum)
         .flatMap(
             quorum ->

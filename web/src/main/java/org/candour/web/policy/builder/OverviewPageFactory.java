@@ -12,6 +12,7 @@ import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.PathwayLayout;
 import org.candour.config.pathway.StepSummary;
 import org.candour.config.prose.PanelDescriber;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.MeetingProgramme;
@@ -228,7 +229,7 @@ record OverviewPageFactory(
             path ->
                 firstUse.putIfAbsent(
                     String.valueOf(policy.layout().value(path).orElse("")),
-                    EditablePolicy.parentPath(path)));
+                    PolicyPath.of(path).parent().text()));
     List<Line> lines = new ArrayList<>();
     firstUse.forEach(
         (id, path) -> {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.config.form.EditablePolicy;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
@@ -44,7 +44,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     List<PathwayQuestion> questions =
         referral
             ? review.referral().questions()
-            : stepAt(EditablePolicy.parentPath(path)).map(Step::questions).orElse(List.of());
+            : stepAt(PolicyPath.of(path).parent().text()).map(Step::questions).orElse(List.of());
     Set<String> details = referral ? review.referral().facts() : Set.of();
     Stream<Question> facts =
         framework.facts().values().stream()
@@ -71,8 +71,8 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
 
   private Optional<Step> stepAt(String at) {
     return review
-        .step(EditablePolicy.lastSegment(at))
-        .filter(step -> EditablePolicy.parentPath(at).equals(PathwayGraph.stepsPath(review)));
+        .step(PolicyPath.of(at).key())
+        .filter(step -> PolicyPath.of(at).parent().text().equals(PathwayGraph.stepsPath(review)));
   }
 
   private String form(String at) {

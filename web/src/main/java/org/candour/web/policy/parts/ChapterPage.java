@@ -10,6 +10,7 @@ import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.prose.SearchSynonyms;
+import org.candour.config.tree.PolicyPath;
 import org.candour.web.common.Link;
 import org.candour.web.policy.PolicyPage;
 import org.candour.web.policy.PolicyPage.RuleNote;
@@ -51,7 +52,7 @@ public record ChapterPage(
     writer.sections(chapter, sections);
     List<String> left =
         writer.frameworkErrors().stream()
-            .filter(error -> SentenceView.within(error.location().path(), chapter.at()))
+            .filter(error -> PolicyPath.of(error.location().path()).isWithin(chapter.at()))
             .map(error -> draft.plainChecks().line(error))
             .toList();
     return new ChapterPage(chapter.title(), draft.chaptersUrl(), sections, left);
@@ -78,7 +79,7 @@ public record ChapterPage(
           part.hasForm() ? draft.sectionUrl(chapter.at(), "") : "",
           part.removable() ? draft.removalUrl(chapter.at()) : "",
           part.adds().stream()
-              .map(add -> Link.to("Add " + add.what(), draft.addUrl(add.at())))
+              .map(add -> Link.to("Add " + add.itemName(), draft.addUrl(add.at())))
               .toList());
     }
 
@@ -95,7 +96,7 @@ public record ChapterPage(
                 changes,
                 frameworkErrors);
         frameworkErrors.removeIf(
-            error -> SentenceView.within(error.location().path(), policyStatement.at()));
+            error -> PolicyPath.of(error.location().path()).isWithin(policyStatement.at()));
         sentences.add(view);
         topic = policyStatement.topic();
       }

@@ -8,6 +8,8 @@ import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.tree.PolicyPath;
+import org.candour.domain.rule.Plural;
 import org.candour.web.common.Link;
 
 /**
@@ -78,7 +80,7 @@ public record ChaptersPage(
             .count();
     long errors =
         draft.frameworkErrors().stream()
-            .filter(error -> SentenceView.within(error.location().path(), chapter.at()))
+            .filter(error -> PolicyPath.of(error.location().path()).isWithin(chapter.at()))
             .count();
     List<String> notes = new ArrayList<>();
     countPhrase(changed, "sentence changed", "sentences changed").ifPresent(notes::add);
@@ -88,9 +90,7 @@ public record ChaptersPage(
   }
 
   private static Optional<String> countPhrase(long count, String singular, String several) {
-    return count == 0
-        ? Optional.empty()
-        : Optional.of(count + " " + (count == 1 ? singular : several));
+    return count == 0 ? Optional.empty() : Optional.of(Plural.count(count, singular, several));
   }
 
   private static List<String> ids(PolicyChapter chapter) {
@@ -122,7 +122,7 @@ public record ChaptersPage(
   }
 
   private static String pageOf(OpenDraft draft, String at) {
-    if (at.matches("reviews\\.[^.]+|case duties")) {
+    if (PolicyPath.of(at).isPathway()) {
       return draft.pathwayUrl(at);
     }
     return at.matches("(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+")

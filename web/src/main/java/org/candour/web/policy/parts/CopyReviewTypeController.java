@@ -8,19 +8,19 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.NameValidator;
-import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Adds a review type to the draft from blank, or by copying an existing one. */
 @Path("p/{partnership}/policy/draft/another-review")
@@ -44,123 +44,81 @@ public class CopyReviewTypeController extends AbstractController {
    * @param seen the draft revision that it is based on
    */
   public record CopyPage(
-      String action, String back, String seen, List<PolicyFieldView> fields, ErrorSummary errors) {}
+      String action,
+      String back,
+      String seen,
+      Map<String, String> origins,
+      Map<String, String> categories) {}
 
   @GET
   public Response form() {
-    return show(
-        200,
-        drafts.open(caller()),
-        PolicyFormAdapter.initialFormData(Map.of(CATEGORY, List.of(USUAL_CATEGORY))),
-        List.of());
+    OpenDraft draft = drafts.open(caller());
+    return FormFlow.of(form -> page(draft)).show(FormData.empty().with(CATEGORY, USUAL_CATEGORY));
   }
 
   @POST
   public Response send(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
     EditablePolicy policy = saver.text(draft, DraftSaver.baseRevision(draft, formData));
-    List<PolicyFieldError> errors = new ArrayList<>();
-    boolean blank = formData.is(LIKE, BLANK);
-    if (!blank && !policy.keys("reviews").containsKey(formData.text(LIKE))) {
-      errors.add(
-          new PolicyFieldError(LIKE, "Select a type of review to copy, or start from blank"));
-    }
-    if (formData.text(NAME).isEmpty()) {
-      errors.add(new PolicyFieldError(NAME, "Enter a name for the new type of review"));
-    } else {
-      NameValidator.problem(
-              formData.text(NAME),
-              policy.lexicon().options(List.of("reviews"), "", Map.of()).stream()
-                  .map(PolicyFormOption::label)
-                  .toList())
-          .ifPresent(problem -> errors.add(new PolicyFieldError(NAME, problem)));
-    }
-    if (!errors.isEmpty()) {
-      return show(
-          422,
-          draft,
-          formData,
-          errors.stream()
-              .map(
-                  policyFieldError ->
-                      FieldError.input(
-                          PolicyFieldView.id(policyFieldError.name()), policyFieldError.message()))
-              .toList());
-    }
-    ReviewCopy.Added copy =
-        blank
-            ? ReviewCopy.blank(
-                policy,
-                formData.text(NAME),
-                categories(policy).stream()
-                    .map(PolicyFormOption::value)
-                    .filter(formData.text(CATEGORY)::equals)
-                    .findFirst()
-                    .orElse(USUAL_CATEGORY))
-            : ReviewCopy.of(policy, formData.text(LIKE), formData.text(NAME));
-    return saver.save(
-        draft,
+    FormFlow flow =
+        FormFlow.of(form -> page(drafts.open(caller()))).check(data -> validate(policy, data));
+    return flow.ifValid(
         formData,
-        copy.text(),
-        revision -> OpenDraft.withSaved(draft.pathwayUrl("reviews." + copy.id()), revision),
-        (status, against) -> show(status, drafts.open(caller()), formData, against));
+        () -> {
+          ReviewCopy.Added added = add(policy, formData);
+          return saver
+              .submit(draft, formData, flow)
+              .save(
+                  added.text(),
+                  revision ->
+                      OpenDraft.withSaved(draft.pathwayUrl("reviews." + added.id()), revision));
+        });
   }
 
-  private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> errors) {
-    List<PolicyFormOption> reviews =
-        draft
-            .read()
-            .text()
-            .map(policy -> policy.lexicon().options(List.of("reviews"), "", Map.of()))
-            .orElse(List.of());
-    PolicyFieldView.Factory maker =
-        new PolicyFieldView.Factory(
-            draft,
-            "",
-            Map.of(),
-            formData,
-            errors.stream()
-                .map(
-                    fieldError ->
-                        new PolicyFieldError(fieldError.control(), fieldError.reason().message()))
-                .toList());
-    CopyPage page =
+  private static List<FieldError> validate(EditablePolicy policy, FormData data) {
+    List<FieldError> errors = new ArrayList<>();
+    if (!data.is(LIKE, BLANK) && !policy.root().get("reviews").has(data.text(LIKE))) {
+      errors.add(
+          PolicyFieldView.error(LIKE, "Select a type of review to copy, or start from blank"));
+    }
+    List<String> taken =
+        policy.lexicon().options("reviews").stream().map(PolicyFormOption::label).toList();
+    Optional<String> problem =
+        data.text(NAME).isEmpty()
+            ? Optional.of("Enter a name for the new type of review")
+            : NameValidator.problem(data.text(NAME), taken);
+    problem.ifPresent(message -> errors.add(PolicyFieldView.error(NAME, message)));
+    return errors;
+  }
+
+  private static ReviewCopy.Added add(EditablePolicy policy, FormData data) {
+    if (!data.is(LIKE, BLANK)) {
+      return ReviewCopy.of(policy, data.text(LIKE), data.text(NAME));
+    }
+    boolean offered = categories(policy).containsKey(data.text(CATEGORY));
+    return ReviewCopy.blank(
+        policy, data.text(NAME), offered ? data.text(CATEGORY) : USUAL_CATEGORY);
+  }
+
+  private static FormPage page(OpenDraft draft) {
+    Optional<EditablePolicy> text = draft.read().text();
+    Map<String, String> origins = new LinkedHashMap<>(Map.of(BLANK, "Start from blank"));
+    for (PolicyFormOption review :
+        text.map(policy -> policy.lexicon().options("reviews")).orElse(List.of())) {
+      origins.put(review.value(), "A copy of: " + review.label());
+    }
+    return new FormPage(
+        "policy/parts/another.vm",
+        draft.page("Add a type of review"),
         new CopyPage(
             draft.url() + "/another-review",
             draft.chaptersUrl(),
-            draft.revisionToken(draft.draft().draft().revision()),
-            List.of(
-                maker.customField(
-                    LIKE,
-                    "radios",
-                    "What do you want to start from?",
-                    Stream.concat(
-                            Stream.of(new PolicyFormOption(BLANK, "Start from blank", "")),
-                            reviews.stream()
-                                .map(
-                                    review ->
-                                        new PolicyFormOption(
-                                            review.value(), "A copy of: " + review.label(), "")))
-                        .toList()),
-                maker.customField(NAME, "text", "Name of the new type of review", List.of()),
-                maker.customField(
-                    CATEGORY,
-                    "select",
-                    "If it is not a copy, which category is it, for comparison with other partnerships?",
-                    draft
-                        .read()
-                        .text()
-                        .map(CopyReviewTypeController::categories)
-                        .orElse(List.of()))),
-            ErrorSummary.of(errors));
-    return PageResponses.show(
-        status,
-        "policy/parts/another.vm",
-        draft.page("Add a type of review").failing(!errors.isEmpty()),
-        page);
+            draft.revisionToken(draft.newestRevision()),
+            origins,
+            text.map(CopyReviewTypeController::categories).orElse(Map.of())));
   }
 
-  private static List<PolicyFormOption> categories(EditablePolicy policy) {
-    return policy.lexicon().options(List.of("concepts"), "", Map.of());
+  private static Map<String, String> categories(EditablePolicy policy) {
+    return PolicyFieldViews.labels(policy.lexicon().options("concepts"));
   }
 }

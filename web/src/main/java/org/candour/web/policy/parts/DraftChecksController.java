@@ -10,7 +10,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
@@ -18,10 +17,10 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Shows the draft's validation errors, warnings and open questions, each with its fix. */
 @Path("p/{partnership}/policy/draft/checks")
@@ -35,8 +34,8 @@ public class DraftChecksController extends AbstractController {
 
   @GET
   @RateLimited(RateLimit.POLICY)
-  public Response look() {
-    return show(200, drafts.open(caller()), FormData.empty(), Map.of(), List.of());
+  public Response show() {
+    return flow().show();
   }
 
   /** Applies the answer to one question, with the automatic repairs to the examples. */
@@ -44,27 +43,24 @@ public class DraftChecksController extends AbstractController {
   @RateLimited(RateLimit.POLICY)
   public Response fix(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
-    if (DraftSaver.baseRevision(draft, formData) != draft.draft().draft().revision()) {
-      return show(
-          409,
-          draft,
-          formData,
-          Map.of(),
-          List.of(
-              FieldError.input(
-                  "",
-                  "The draft has changed since you opened this page. Check the questions and answer again")));
+    if (DraftSaver.baseRevision(draft, formData) != draft.newestRevision()) {
+      return flow()
+          .conflict(
+              formData,
+              List.of(
+                  FieldError.input(
+                      "",
+                      "The draft has changed since you opened this page. Check the questions and answer again")));
     }
     DraftReviewer.Answered answered = reviewer.answer(draft, formData, false);
     if (!answered.errors().isEmpty()) {
-      return show(422, draft, formData, answered.errors(), List.of());
+      DraftReviewer.View review = reviewer.view(draft, formData, answered.errors());
+      return FormFlow.of(form -> page(draft, review))
+          .reject(formData, QuestionView.errors(review.questions()));
     }
-    return saver.saveAnswers(
-        draft,
-        formData,
-        answered.policy(),
-        revision -> draft.url() + "/checks",
-        (status, errors) -> show(status, drafts.open(caller()), formData, Map.of(), errors));
+    return saver
+        .submit(draft, formData, flow())
+        .saveExactly(answered.policy(), revision -> draft.url() + "/checks");
   }
 
   /** Returns what blocks the draft from being sent, apart from errors in its text. */
@@ -78,38 +74,38 @@ public class DraftChecksController extends AbstractController {
     }
     List<VersionView> versions = versionService.all(user);
     versions.stream()
-        .filter(versionView -> versionView.version() == draft.draft().base())
-        .filter(versionView -> versionView.status() == VersionView.Status.REPLACED)
+        .filter(version -> version.version() == draft.draft().base())
+        .filter(version -> version.status() == VersionView.Status.REPLACED)
         .forEach(
-            versionView ->
+            version ->
                 blockers.add(
                     Link.to(
                         "Version "
-                            + versionView.version()
+                            + version.version()
                             + ", which this draft is based on, is no longer in force. Update the draft.",
                         draft.url())));
     versions.stream()
-        .filter(versionView -> versionView.status() == VersionView.Status.WAITS)
+        .filter(version -> version.status() == VersionView.Status.WAITS)
         .forEach(
-            versionView ->
+            version ->
                 blockers.add(
                     Link.to(
                         "Version "
-                            + versionView.version()
+                            + version.version()
                             + " is awaiting approval. It must be approved or returned first.",
-                        draft.proposalUrl(versionView.version()))));
+                        draft.proposalUrl(version.version()))));
     return blockers;
   }
 
-  private Response show(
-      int status,
-      OpenDraft draft,
-      FormData formData,
-      Map<String, String> problems,
-      List<FieldError> others) {
-    DraftReviewer.View review = reviewer.view(draft, formData, problems);
-    List<FieldError> errors =
-        Stream.concat(others.stream(), QuestionView.errors(review.questions()).stream()).toList();
+  private FormFlow flow() {
+    return FormFlow.of(
+        form -> {
+          OpenDraft draft = drafts.open(caller());
+          return page(draft, reviewer.view(draft, form.data(), Map.of()));
+        });
+  }
+
+  private FormPage page(OpenDraft draft, DraftReviewer.View review) {
     List<Link> blockers = blockers(draft);
     if (review.needsTextEditor()) {
       blockers.add(
@@ -117,10 +113,9 @@ public class DraftChecksController extends AbstractController {
               "Some examples cannot be read or run. Fix them in the text editor.",
               draft.url() + "/text?what=examples"));
     }
-    return PageResponses.show(
-        status,
+    return new FormPage(
         "policy/parts/checks.vm",
-        draft.page("Check the draft").failing(!errors.isEmpty()),
-        DraftChecksPage.of(draft, blockers, review, ErrorSummary.of(errors)));
+        draft.page("Check the draft"),
+        DraftChecksPage.of(draft, blockers, review));
   }
 }

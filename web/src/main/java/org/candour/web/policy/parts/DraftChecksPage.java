@@ -5,7 +5,6 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of what blocks the draft from being sent, with the fixes. The same checks apply when
@@ -21,30 +20,27 @@ public record DraftChecksPage(
     List<Link> blockers,
     List<ProblemView> frameworkErrors,
     List<ProblemView> warnings,
-    DraftReviewer.View review,
-    ErrorSummary errors) {
+    DraftReviewer.View review) {
 
   /** One problem, with a link to where it can be fixed. */
   public record ProblemView(String where, String message, String fix, String href) {}
 
-  static DraftChecksPage of(
-      OpenDraft draft, List<Link> blockers, DraftReviewer.View review, ErrorSummary errors) {
+  static DraftChecksPage of(OpenDraft draft, List<Link> blockers, DraftReviewer.View review) {
     FormErrorFormatter formatter = draft.plainChecks();
     return new DraftChecksPage(
         draft.url() + "/checks",
         draft.url(),
-        draft.revisionToken(draft.draft().draft().revision()),
+        draft.revisionToken(draft.newestRevision()),
         blockers,
-        draft.frameworkErrors().stream().map(error -> errors(draft, formatter, error)).toList(),
+        draft.frameworkErrors().stream().map(error -> problem(draft, formatter, error)).toList(),
         draft.read().warnings().stream()
             .filter(warning -> warning.kind() != FrameworkError.Kind.DROPPED_WHEN_CLOSED)
-            .map(error -> errors(draft, formatter, error))
+            .map(error -> problem(draft, formatter, error))
             .toList(),
-        review,
-        errors);
+        review);
   }
 
-  private static ProblemView errors(
+  private static ProblemView problem(
       OpenDraft draft, FormErrorFormatter formatter, FrameworkError error) {
     String at = error.location().path();
     String where = draft.read().text().map(policy -> policy.breadcrumb(at)).orElse("");

@@ -57,7 +57,7 @@ public class DraftLoader {
 
   private OpenDraft open(Caller caller, Supplier<WebApplicationException> none) {
 
-    if (!caller.inBusinessUnit()) {
+    if (!caller.canEditPolicy()) {
       throw new NotFoundException();
     }
     DraftView draft = draftService.open(caller.user()).orElseThrow(none);

@@ -12,14 +12,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Asks the questions that a save has just raised. Any that are skipped return before sending. */
 @Path("p/{partnership}/policy/draft/questions")
@@ -39,13 +37,16 @@ public class DraftQuestionsController extends AbstractController {
       String seen,
       String next,
       List<FormData.HiddenField> raised,
-      List<QuestionView> questions,
-      ErrorSummary errors) {}
+      List<QuestionView> questions) {}
 
   @GET
   public Response form(@Context UriInfo here) {
     OpenDraft draft = drafts.open(caller());
-    return show(200, draft, new FormData(here.getQueryParameters()), Map.of(), List.of());
+    FormData query = new FormData(here.getQueryParameters());
+    RaisedQuestions raised = RaisedQuestions.of(draft, query);
+    return flow(
+            draft, raised, QuestionView.all(draft, questions(draft, raised).all(), query, Map.of()))
+        .show(query);
   }
 
   @POST
@@ -58,41 +59,32 @@ public class DraftQuestionsController extends AbstractController {
     DraftQuestions questions = questions(draft, raised);
     Map<String, DraftQuestion.Answer> answers = QuestionView.answers(formData);
     Map<String, String> errors = questions.validate(answers);
-    return errors.isEmpty()
-        ? saver.saveAnswers(
-            draft,
-            formData,
+    List<QuestionView> views = QuestionView.all(draft, questions.all(), formData, errors);
+    FormFlow flow = flow(draft, raised, views);
+    if (!errors.isEmpty()) {
+      return flow.reject(formData, QuestionView.errors(views));
+    }
+    return saver
+        .submit(draft, formData, flow)
+        .saveExactly(
             questions.apply(saver.policy(draft, raised.revision()), answers),
-            revision -> raised.next(),
-            (status, conflicts) -> show(status, draft, formData, Map.of(), conflicts))
-        : show(422, draft, formData, errors, List.of());
+            revision -> raised.next());
   }
 
   private DraftQuestions questions(OpenDraft draft, RaisedQuestions raised) {
     return raised.revision() < 2 ? DraftQuestions.none() : saver.questions(draft, raised);
   }
 
-  private Response show(
-      int status,
-      OpenDraft draft,
-      FormData formData,
-      Map<String, String> problems,
-      List<FieldError> others) {
-    RaisedQuestions raised = RaisedQuestions.of(draft, formData);
-    List<QuestionView> questions =
-        QuestionView.all(draft, questions(draft, raised).all(), formData, problems);
-    List<FieldError> errors =
-        Stream.concat(others.stream(), QuestionView.errors(questions).stream()).toList();
-    return PageResponses.show(
-        status,
-        "policy/parts/questions.vm",
-        draft.page("Check your change").failing(!errors.isEmpty()),
+  private static FormFlow flow(
+      OpenDraft draft, RaisedQuestions raised, List<QuestionView> questions) {
+    QuestionsPage view =
         new QuestionsPage(
             draft.url(),
             draft.revisionToken(raised.revision()),
             raised.next(),
             raised.fields(),
-            questions,
-            ErrorSummary.of(errors)));
+            questions);
+    return FormFlow.of(
+        form -> new FormPage("policy/parts/questions.vm", draft.page("Check your change"), view));
   }
 }

@@ -7,9 +7,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
@@ -22,10 +21,10 @@ import org.candour.config.form.SharedRule;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.review.DraftQuestions;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.policy.DraftAttempt;
 import org.candour.web.policy.DraftRevisionToken;
 
 /**
@@ -53,56 +52,82 @@ public class DraftSaver {
     return EditablePolicy.of(policy(draft, seen).text()).orElseThrow(NotFoundException::new);
   }
 
-  /** Saves a new policy text, leaving the examples unchanged. */
-  public Response save(
-      OpenDraft draft,
-      FormData formData,
-      String text,
-      IntFunction<String> done,
-      BiFunction<Integer, List<FieldError>, Response> again) {
-    return save(
-        draft,
-        formData,
-        new PolicyText(text, policy(draft, baseRevision(draft, formData)).examples()),
-        done,
-        again);
+  /**
+   * Starts to save what a form sent.
+   *
+   * @param flow shows the form again if the save fails
+   */
+  public Submission submit(OpenDraft draft, FormData data, FormFlow flow) {
+    return new Submission(draft, data, flow);
   }
 
-  /**
-   * Saves the policy and its examples. New wording for a shared rule applies only to the section
-   * that was edited. If the edit raises questions, the author is asked them before going on.
-   *
-   * @param done returns the redirect URL for the new revision
-   * @param again shows the form again with the given status and errors
-   */
-  public Response save(
-      OpenDraft draft,
-      FormData formData,
-      PolicyText policy,
-      IntFunction<String> done,
-      BiFunction<Integer, List<FieldError>, Response> again) {
-    ParsedDraft seen =
-        drafts.read(draft.caller(), policy(draft, baseRevision(draft, formData)).text());
-    SharedRule.Confined edit =
-        seen.text()
-            .flatMap(
-                before ->
-                    EditablePolicy.of(policy.text())
-                        .map(after -> SharedRule.confine(before, after, formData.text("at"))))
-            .orElse(new SharedRule.Confined(policy.text(), Map.of()));
-    return saveAnswers(
-        draft,
-        formData,
-        new PolicyText(edit.text(), policy.examples()),
-        revision -> {
-          RaisedQuestions raised =
-              new RaisedQuestions(revision, edit.detached(), done.apply(revision));
-          return revision > draft.draft().draft().revision()
-                  && !questions(draft, raised).all().isEmpty()
-              ? raised.url(draft)
-              : raised.next();
-        },
-        again);
+  /** One form's save. Each way of saving takes the URL to go to, given the new revision. */
+  public final class Submission {
+
+    private final OpenDraft draft;
+    private final FormData data;
+    private final FormFlow flow;
+    private final int seen;
+    private Function<List<FieldError>, Response> onConflict;
+
+    private Submission(OpenDraft draft, FormData data, FormFlow flow) {
+      this.draft = draft;
+      this.data = data;
+      this.flow = flow;
+      this.seen = baseRevision(draft, data);
+      this.onConflict = errors -> flow.conflict(data, errors);
+    }
+
+    /** Replaces the usual response to a conflict, which is the form as it was sent. */
+    public Submission onConflict(Function<List<FieldError>, Response> response) {
+      onConflict = response;
+      return this;
+    }
+
+    /** Saves a new policy text, leaving the examples unchanged. */
+    public Response save(String text, IntFunction<String> nextUrl) {
+      return save(new PolicyText(text, policy(draft, seen).examples()), nextUrl);
+    }
+
+    /**
+     * Saves the policy and its examples. New wording for a shared rule applies only to the section
+     * that was edited. If the edit raises questions, the author is asked them before going on.
+     */
+    Response save(PolicyText policy, IntFunction<String> nextUrl) {
+      SharedRule.Confined edit = confined(policy.text());
+      return saveExactly(
+          new PolicyText(edit.text(), policy.examples()),
+          revision ->
+              urlAfter(new RaisedQuestions(revision, edit.detached(), nextUrl.apply(revision))));
+    }
+
+    /** Saves exactly these texts, and asks nothing further. */
+    Response saveExactly(PolicyText policy, IntFunction<String> nextUrl) {
+      PolicyDraftCommand command =
+          new PolicyDraftCommand.ReviseDraft(
+              draft.draft().draft().id(), seen, policy.text(), policy.examples());
+      return flow.submit(
+          data,
+          options -> DraftAttempt.of(draftService.execute(draft.caller().user(), command, options)),
+          attempt ->
+              attempt.conflicted()
+                  ? onConflict.apply(conflictErrors(draft, attempt.draft(), seen))
+                  : PageResponses.redirectTo(nextUrl.apply(attempt.draft().draft().revision())));
+    }
+
+    private SharedRule.Confined confined(String text) {
+      Optional<EditablePolicy> before = EditablePolicy.of(policy(draft, seen).text());
+      Optional<EditablePolicy> after = EditablePolicy.of(text);
+      return before.isPresent() && after.isPresent()
+          ? SharedRule.confine(before.get(), after.get(), data.text("at"))
+          : new SharedRule.Confined(text, Map.of());
+    }
+
+    private String urlAfter(RaisedQuestions raised) {
+      boolean hasQuestions =
+          raised.revision() > draft.newestRevision() && !questions(draft, raised).all().isEmpty();
+      return hasQuestions ? raised.url(draft) : raised.next();
+    }
   }
 
   /** Returns the questions that one save raised. */
@@ -119,34 +144,6 @@ public class DraftSaver {
         .orElse(questions);
   }
 
-  /** Saves exactly these texts, and asks nothing further. */
-  Response saveAnswers(
-      OpenDraft draft,
-      FormData formData,
-      PolicyText policy,
-      IntFunction<String> done,
-      BiFunction<Integer, List<FieldError>, Response> again) {
-    Outcome<DraftView> outcome =
-        draftService.execute(
-            draft.caller().user(),
-            new PolicyDraftCommand.ReviseDraft(
-                draft.draft().draft().id(),
-                baseRevision(draft, formData),
-                policy.text(),
-                policy.examples()),
-            CommandOptionFields.options(formData));
-    if (outcome instanceof Outcome.Changed<DraftView> quicker) {
-      return again.apply(
-          409, conflictErrors(draft, quicker.current(), baseRevision(draft, formData)));
-    }
-    return OutcomePage.of(
-        outcome,
-        view -> PageResponses.redirectTo(done.apply(view.draft().revision())),
-        (status, reasons) ->
-            again.apply(
-                status, reasons.stream().map(reason -> FieldError.of(reason, "")).toList()));
-  }
-
   /**
    * Describes each merge conflict: who changed the section while the form was open, and what it
    * says now.
@@ -157,12 +154,12 @@ public class DraftSaver {
     FormErrorFormatter formatter = FormErrorFormatter.of(newest);
     return view.clashes().stream()
         .map(
-            clash ->
-                lastEditor(draft, view, seen, clash.path())
+            conflict ->
+                lastEditor(draft, view, seen, conflict.path())
                     + " changed this while you had it open. "
-                    + (clash.newest().isEmpty()
+                    + (conflict.newest().isEmpty()
                         ? "It has been removed."
-                        : "It now says: “" + currentWording(policy, clash, formatter) + "”.")
+                        : "It now says: “" + currentWording(policy, conflict, formatter) + "”.")
                     + " Your entries are still in the form. Save to replace their change, or leave"
                     + " this page to keep it.")
         .distinct()
@@ -172,12 +169,12 @@ public class DraftSaver {
 
   private static String currentWording(
       Optional<PlainPolicy> policy,
-      PolicyTextService.MergeConflict clash,
+      PolicyTextService.MergeConflict conflict,
       FormErrorFormatter formatter) {
     List<String> sentences =
-        policy.map(plainPolicy -> plainPolicy.sentencesAbout(clash.path())).orElse(List.of());
+        policy.map(plainPolicy -> plainPolicy.sentencesAbout(conflict.path())).orElse(List.of());
     return sentences.isEmpty()
-        ? formatter.value(clash.newest())
+        ? formatter.value(conflict.newest())
         : String.join(" ", sentences).replaceFirst("\\.$", "");
   }
 

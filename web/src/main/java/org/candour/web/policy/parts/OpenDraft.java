@@ -52,6 +52,10 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
     return FormErrorFormatter.of(read, base);
   }
 
+  public int newestRevision() {
+    return draft.draft().revision();
+  }
+
   /** Returns the revision token for a form. */
   public String revisionToken(int revision) {
     return DraftRevisionToken.of(draft.draft(), revision);

@@ -1,7 +1,5 @@
 package org.candour.web.policy.parts;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +9,7 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
-import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 
 /**
@@ -25,8 +23,12 @@ public record PolicyFormAdapter(FormData formData) implements PolicyFormSubmissi
   @Override
   public List<String> all(String name) {
     return formData.fields().containsKey(name + DAY_SUFFIX)
-        ? DateInput.read(name, formData).when().stream().map(PolicyFormAdapter::toIsoDate).toList()
+        ? date(name).find(formData).stream().map(PolicyFormAdapter::toIsoDate).toList()
         : formData.all(name);
+  }
+
+  private static Control<EventTime> date(String name) {
+    return Control.dateTime(name, "The date");
   }
 
   private static String toIsoDate(EventTime when) {
@@ -39,9 +41,9 @@ public record PolicyFormAdapter(FormData formData) implements PolicyFormSubmissi
     for (String field : formData.fields().keySet()) {
       if (field.endsWith(DAY_SUFFIX)) {
         String name = field.substring(0, field.length() - DAY_SUFFIX.length());
-        DateInput.read(name, formData)
-            .errors()
-            .ifPresent(message -> errors.add(new PolicyFieldError(name, "The date " + message)));
+        date(name)
+            .error(formData)
+            .ifPresent(error -> errors.add(new PolicyFieldError(name, error.reason().message())));
       }
     }
     return errors;
@@ -49,17 +51,14 @@ public record PolicyFormAdapter(FormData formData) implements PolicyFormSubmissi
 
   /** Converts a section's current values to initial form data. */
   public static FormData initialFormData(Map<String, List<String>> shown) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    shown.forEach(
-        (name, values) -> {
-          fields.addAll(name, values);
-          if (values.size() == 1 && DAY.matcher(values.get(0)).matches()) {
-            LocalDate day = LocalDate.parse(values.get(0));
-            fields.add(name + DAY_SUFFIX, Integer.toString(day.getDayOfMonth()));
-            fields.add(name + "-month", Integer.toString(day.getMonthValue()));
-            fields.add(name + "-year", Integer.toString(day.getYear()));
-          }
-        });
-    return new FormData(fields);
+    FormData data = FormData.empty();
+    for (Map.Entry<String, List<String>> field : shown.entrySet()) {
+      List<String> values = field.getValue();
+      data = data.with(field.getKey(), values);
+      if (values.size() == 1 && DAY.matcher(values.get(0)).matches()) {
+        data = data.with(field.getKey(), LocalDate.parse(values.get(0)));
+      }
+    }
+    return data;
   }
 }

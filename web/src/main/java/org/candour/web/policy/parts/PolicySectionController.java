@@ -24,11 +24,12 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
 import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.tree.PolicyPath;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**
@@ -90,7 +91,7 @@ public class PolicySectionController extends AbstractController {
       return PageResponses.redirectTo(draft.chaptersUrl());
     }
     EditTarget target = request.target(text.get());
-    return switch (target.look()) {
+    return switch (target.editor()) {
       case LIST ->
           PageResponses.show(
               "policy/parts/list.vm",
@@ -98,18 +99,17 @@ public class PolicySectionController extends AbstractController {
               SectionListPage.of(draft, target));
       case TEXT_ONLY -> PageResponses.redirectTo(draft.url() + "/text");
       default -> {
-        PolicyEditForm sheet = request.sheet(text.get());
+        PolicyEditForm editForm = request.editForm(text.get());
         Optional<String> list =
-            sheet instanceof PolicySectionForm section ? section.firstItemPath() : Optional.empty();
+            editForm instanceof PolicySectionForm section
+                ? section.firstItemPath()
+                : Optional.empty();
         yield list.isPresent()
             ? PageResponses.redirectTo(draft.addUrl(list.get()))
-            : show(
-                200,
-                draft,
-                request,
-                initialValues(sheet, back),
-                draft.draft().draft().revision(),
-                List.of());
+            : flow(draft, request, draft.newestRevision())
+                .show(
+                    PolicyFormAdapter.initialFormData(editForm.currentValues())
+                        .with(OpenDraft.BACK, back));
       }
     };
   }
@@ -124,69 +124,46 @@ public class PolicySectionController extends AbstractController {
     EditablePolicy policy = saver.text(draft, seen);
     Optional<YamlEdit> unset = PolicySectionForm.unset(policy, request.at());
     if (formData.is("unset", "yes") && unset.isPresent()) {
-      return saver.save(
+      return save(
           draft,
+          request,
           formData,
           YamlEdits.apply(
               unset.get().applyTo(policy.yaml()),
-              PolicySectionRemoval.keepRuleOf(policy, request.at())),
-          revision -> savedUrl(draft, request, formData, revision),
-          (status, against) -> showOnNewestRevision(status, request, formData, against));
+              PolicySectionRemoval.keepRuleOf(policy, PolicyPath.of(request.at()))));
     }
-    PolicyEditForm sheet = request.sheet(policy);
+    PolicyEditForm editForm = request.editForm(policy);
     PolicyFormAdapter typed = new PolicyFormAdapter(formData);
-    PolicyFormSubmission fields = sheet.normalise(typed);
+    PolicyFormSubmission fields = editForm.normalise(typed);
     List<PolicyFieldError> errors = new ArrayList<>(typed.dateErrors());
-    errors.addAll(sheet.validate(fields));
+    errors.addAll(editForm.validate(fields));
     if (!errors.isEmpty()) {
-      return show(422, draft, request, formData, seen, errors(errors));
+      return flow(draft, request, seen).reject(formData, PolicyFieldView.errors(errors));
     }
-    List<YamlEdit> edits = sheet.edits(fields);
+    List<YamlEdit> edits = editForm.edits(fields);
     return edits.isEmpty()
         ? PageResponses.redirectTo(
             draft
                 .returnUrl(formData)
                 .orElse(PolicySectionPageFactory.chapterUrl(draft, request.at())))
-        : saver.save(
-            draft,
-            formData,
-            YamlEdits.apply(policy.yaml(), edits),
-            revision -> savedUrl(draft, request, formData, revision),
-            (status, against) -> showOnNewestRevision(status, request, formData, against));
+        : save(draft, request, formData, YamlEdits.apply(policy.yaml(), edits));
   }
 
-  /** Shows the form again against the newest revision, so that resubmitting succeeds. */
-  private Response showOnNewestRevision(
-      int status, SectionEditRequest request, FormData formData, List<FieldError> against) {
-    OpenDraft now = drafts.open(caller());
-    return show(status, now, request, formData, now.draft().draft().revision(), against);
+  /** A failed save is shown against the newest revision, so that resubmitting succeeds. */
+  private Response save(
+      OpenDraft draft, SectionEditRequest request, FormData formData, String text) {
+    FormFlow newest =
+        FormFlow.of(
+            form -> {
+              OpenDraft now = drafts.open(caller());
+              return new PolicySectionPageFactory(now, request, form).page(now.newestRevision());
+            });
+    return saver
+        .submit(draft, formData, newest)
+        .save(text, revision -> savedUrl(draft, request, formData, revision));
   }
 
-  private static List<FieldError> errors(List<PolicyFieldError> errors) {
-    return errors.stream()
-        .map(
-            policyFieldError ->
-                FieldError.input(
-                    PolicyFieldView.id(policyFieldError.name()), policyFieldError.message()))
-        .toList();
-  }
-
-  private Response show(
-      int status,
-      OpenDraft draft,
-      SectionEditRequest request,
-      FormData formData,
-      int seen,
-      List<FieldError> errors) {
-    PolicySectionPage page =
-        new PolicySectionPageFactory(draft, request, formData, errors).page(seen);
-    return PageResponses.show(
-        status, "policy/parts/part.vm", draft.page(page.title()).failing(!errors.isEmpty()), page);
-  }
-
-  private static FormData initialValues(PolicyEditForm form, String back) {
-    FormData values = PolicyFormAdapter.initialFormData(form.currentValues());
-    values.fields().putSingle(OpenDraft.BACK, back);
-    return values;
+  static FormFlow flow(OpenDraft draft, SectionEditRequest request, int seen) {
+    return FormFlow.of(form -> new PolicySectionPageFactory(draft, request, form).page(seen));
   }
 }

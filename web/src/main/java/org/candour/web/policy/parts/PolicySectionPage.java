@@ -1,111 +1,70 @@
 package org.candour.web.policy.parts;
 
-import java.util.ArrayList;
 import java.util.List;
-import org.candour.config.form.FormField;
-import org.candour.config.form.PolicyFormOption;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.RuleForm;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FormData;
 
 /**
  * View model of the form for one policy section.
  *
  * @param about what it is, such as "Quorum of the panel"
- * @param asked the hidden fields that identify the section
+ * @param hiddenFields those that identify the section
  * @param seen the draft revision that it is based on
- * @param rule the fields for the rule in the source document
- * @param hasRule whether the form asks for a rule
- * @param shown the primary fields
- * @param more the fields under "More"
- * @param open whether "More" is expanded because it contains an error
- * @param within links to the subsections that have their own page
- * @param silence a value that can replace the whole section, such as "not set"; empty if there is
- *     none
- * @param counted a worked example for a time limit; otherwise empty
+ * @param fields the primary fields
  */
 public record PolicySectionPage(
     String action,
     String back,
-    String removal,
     String title,
     String about,
-    List<FormData.HiddenField> asked,
+    List<FormData.HiddenField> hiddenFields,
     String seen,
-    boolean hasRule,
-    RuleFields rule,
-    List<PolicyFieldView> shown,
-    List<PolicyFieldView> more,
-    boolean open,
-    List<Link> within,
-    ErrorSummary errors,
-    String silence,
-    String counted) {
+    List<PolicyFieldView> fields,
+    Section section) {
 
   /**
-   * The fields for a rule from the partnership's source document.
+   * What the form of a section has, unlike that of a condition or a single text.
    *
-   * @param means the effect of entering or omitting it; empty if there is none
-   * @param others the number of other sections that use the rule
-   * @param duplicateRule the text of another rule that has the same id by mistake; empty if there
-   *     is none
-   * @param own the option for a document that the policy does not name yet
-   * @param same the existing rules that can be reused
+   * @param more the fields under "More settings"
+   * @param moreOpen whether they are expanded because one has an error
+   * @param subsections links to those that have their own page
+   * @param removal the URL for removing it; empty if it cannot be removed
+   * @param unsetKeyword a value that can replace it, such as "not set"; empty if there is none
+   * @param exampleDeadline a worked example for a time limit; otherwise empty
+   */
+  public record Section(
+      List<PolicyFieldView> more,
+      boolean moreOpen,
+      Optional<RuleFields> rule,
+      List<Link> subsections,
+      String removal,
+      String unsetKeyword,
+      String exampleDeadline) {
+
+    static final Section NONE =
+        new Section(List.of(), false, Optional.empty(), List.of(), "", "", "");
+  }
+
+  /**
+   * The section's rule, and the options for its fields as labels by value.
+   *
+   * @param reusable the existing rules that a new one can be based on
    */
   public record RuleFields(
-      String id,
-      String message,
-      String section,
-      String assumed,
-      boolean needed,
-      String means,
-      int others,
-      String duplicateRule,
-      List<PolicyFieldView.PickView> documents,
-      List<PolicyFieldView.PickView> levels,
-      List<PolicyFieldView.PickView> aside,
-      List<PolicyFieldView.PickView> same,
-      String saysError,
-      String documentError,
-      String levelError,
-      PolicyFieldView.PickView own,
-      String ownName,
-      String ownNameError,
-      String ownLink,
-      String ownLinkError) {}
+      RuleForm current,
+      boolean ofQuestion,
+      Map<String, String> documents,
+      Map<String, String> levels,
+      Map<String, String> posts,
+      Map<String, String> reusable) {
 
-  /**
-   * Whether a field is visible at once: the one that the sentence concerns, or else the primary
-   * ones.
-   */
-  static boolean isPrimary(FormField field, String focus) {
-    return focus.isEmpty() ? field.first() : containsKey(field, focus);
-  }
-
-  private static boolean containsKey(FormField field, String focus) {
-    return field.key().equals(focus)
-        || field.branches().stream()
-            .flatMap(branch -> branch.blanks().stream())
-            .anyMatch(formField -> containsKey(formField, focus));
-  }
-
-  static List<PolicyFieldView.PickView> picks(
-      String name, List<PolicyFormOption> all, List<String> chosen) {
-    List<PolicyFieldView.PickView> picks = new ArrayList<>();
-    for (PolicyFormOption option : all) {
-      picks.add(
-          new PolicyFieldView.PickView(
-              name + (picks.isEmpty() ? "" : "-" + (picks.size() + 1)),
-              option.value(),
-              option.label(),
-              chosen.contains(option.value())));
+    /** Returns the option for a document that the policy does not name yet. */
+    public String newDocument() {
+      return NewSourceDocument.OWN;
     }
-    return picks;
-  }
-
-  /** Whether the rule does not exist yet. */
-  static boolean isNew(RuleForm rule) {
-    return rule.id().isEmpty();
   }
 }

@@ -30,7 +30,7 @@ record RaisedQuestions(int revision, Map<String, String> detached, String next) 
         next.startsWith(draft.url())
             && next.matches("([\\w/?&=.~+*:,-]|%\\p{XDigit}{2})*+(#[\\w.-]*)?")
             && !next.contains("..");
-    int newest = draft.draft().draft().revision();
+    int newest = draft.newestRevision();
     return new RaisedQuestions(
         saved.matches("[0-9]{1,6}") ? Math.min(Integer.parseInt(saved), newest) : newest,
         detached,

@@ -8,6 +8,7 @@ import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyEditForm;
 import org.candour.config.form.PolicySectionActions;
+import org.candour.config.tree.PolicyPath;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 
@@ -46,7 +47,7 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
     return EditTarget.of(policy, at, rule);
   }
 
-  PolicyEditForm sheet(EditablePolicy policy) {
+  PolicyEditForm editForm(EditablePolicy policy) {
     return PolicyEditForm.of(policy, target(policy), adding);
   }
 
@@ -70,9 +71,9 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
     // A limit within a step, or a key of a section, is located by the path of its sentence.
     boolean whole =
         !adding
-            && editTarget.look() == EditTarget.EditorKind.FORM
+            && editTarget.editor() == EditTarget.EditorKind.FORM
             && editTarget.focus().isEmpty()
-            && !editTarget.at().equals(EditablePolicy.parentPath(at));
+            && !editTarget.at().equals(PolicyPath.of(at).parent().text());
     String part = whole ? editTarget.at() : at;
     if (!whole && !adding && !only && !EditTarget.of(policy, at, "").equals(editTarget)) {
       // The step also has a list of limits, and the URL has no rule to tell them apart.
@@ -80,10 +81,11 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
     }
     boolean alone = only || (whole && !EditTarget.of(policy, part, "").equals(editTarget));
     String spot = part.replace(' ', '_').replaceAll("\\[(\\d+)]", "~$1");
-    return draft.url()
-        + "/part/"
-        + (spot.matches("[A-Za-z0-9_.~-]+") ? spot : "-")
-        + (adding ? ADD : alone ? ONLY : "");
+    String url = draft.url() + "/part/" + (spot.matches("[A-Za-z0-9_.~-]+") ? spot : "-");
+    if (adding) {
+      return url + ADD;
+    }
+    return alone ? url + ONLY : url;
   }
 
   /** Parses the last path segment of a form's action URL. */
@@ -107,7 +109,7 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
 
   /** Returns the URL of the diagram or one-page form that replaces this list or form, if any. */
   Optional<String> builderUrl(OpenDraft draft) {
-    boolean steps = at.matches("reviews\\.[^.]+\\.steps|case duties");
+    boolean steps = PolicyPath.of(at).isStepList();
     if (draft.read().text().flatMap(policy -> BuilderForm.at(policy, at)).isEmpty()) {
       return Optional.empty();
     } else if (steps && !adding) {

@@ -13,7 +13,7 @@ import org.candour.web.common.Link;
  * @param add the URL for adding one; empty if there is no form for that
  */
 public record SectionListPage(
-    String title, String about, String back, List<LineView> lines, String add, String what) {
+    String title, String about, String back, List<LineView> lines, String add, String itemName) {
   public SectionListPage {
     lines = List.copyOf(lines);
   }
@@ -37,12 +37,12 @@ public record SectionListPage(
                         draft.sectionUrl(line.at(), "") + (line.alone() ? "&only=yes" : ""),
                         line.removable() ? draft.removalUrl(line.at()) : ""))
             .toList(),
-        parts.what().isEmpty() ? "" : draft.addUrl(target.at()),
-        parts.what());
+        parts.itemName().isEmpty() ? "" : draft.addUrl(target.at()),
+        parts.itemName());
   }
 
   /** Returns the link for adding a section, shown below the list. */
   public Link adding() {
-    return Link.to("Add " + what, add);
+    return Link.to("Add " + itemName, add);
   }
 }

@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.work.worklist.ListService;
 import org.candour.config.builder.StepBypass;
@@ -20,13 +21,13 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
+import org.candour.config.tree.PolicyPath;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.ErrorSummary;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.candour.web.meetings.AffectedMeetings;
 
 /** Removes a section from the policy, after showing what refers to it. */
@@ -48,8 +49,7 @@ public class SectionRemovalController extends AbstractController {
 
   @GET
   public Response confirm(@Context UriInfo here) {
-    OpenDraft draft = drafts.open(caller());
-    return show(200, draft, new FormData(here.getQueryParameters()), List.of());
+    return flow().show(new FormData(here.getQueryParameters()));
   }
 
   @POST
@@ -61,20 +61,23 @@ public class SectionRemovalController extends AbstractController {
     if (!policy.isCollectionMember(at) && !policy.layout().has(at)) {
       throw new NotFoundException();
     }
-    return saver.save(
-        draft,
-        formData,
-        PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at).text(),
-        revision ->
-            OpenDraft.withSaved(
-                draft
-                    .returnUrl(formData)
-                    .orElse(draft.sectionUrl(EditablePolicy.parentPath(at), "")),
-                revision),
-        (status, errors) -> show(status, drafts.open(caller()), formData, errors));
+    return saver
+        .submit(draft, formData, flow())
+        .save(
+            PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at).text(),
+            revision ->
+                OpenDraft.withSaved(
+                    draft
+                        .returnUrl(formData)
+                        .orElse(draft.sectionUrl(PolicyPath.of(at).parent().text(), "")),
+                    revision));
   }
 
-  private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> errors) {
+  private FormFlow flow() {
+    return FormFlow.of(form -> page(drafts.open(caller()), form.data()));
+  }
+
+  private FormPage page(OpenDraft draft, FormData formData) {
     String at = formData.text("at");
     EditablePolicy policy =
         draft
@@ -83,7 +86,7 @@ public class SectionRemovalController extends AbstractController {
             .filter(editablePolicy -> !at.isEmpty() && editablePolicy.layout().has(at))
             .orElseThrow(NotFoundException::new);
     StepBypass bypass = StepBypass.of(policy, at);
-    PolicySectionRemoval out = PolicySectionRemoval.of(bypass.policy(), at);
+    PolicySectionRemoval removal = PolicySectionRemoval.of(bypass.policy(), at);
     SectionRemovalPage page =
         new SectionRemovalPage(
             draft.url() + "/removal",
@@ -91,22 +94,20 @@ public class SectionRemovalController extends AbstractController {
             draft.returnUrl(formData).map(draft::returnValue).orElse(""),
             bypass.relinked(),
             at,
-            draft.revisionToken(draft.draft().draft().revision()),
-            policy.breadcrumb(EditablePolicy.parentPath(at)),
+            draft.revisionToken(draft.newestRevision()),
+            policy.breadcrumb(PolicyPath.of(at).parent().text()),
             policy.describe(at),
-            out.named().stream().map(error -> referenceLink(draft, error)).toList(),
+            removal.named().stream().map(error -> referenceLink(draft, error)).toList(),
             Stream.concat(dependentCases(draft, at).stream(), casesAtStep(draft, at)).toList(),
             meetings(draft, at),
-            out.kept(),
-            out.notes(),
+            removal.kept(),
+            removal.notes(),
             at.matches("agencies\\.[^.]+")
                 ? draft.url()
                     + "/merge?organisation="
                     + Urls.encode(at.substring(at.indexOf('.') + 1))
-                : "",
-            ErrorSummary.of(errors));
-    return PageResponses.show(
-        status, "policy/parts/removal.vm", draft.page("Remove").failing(!errors.isEmpty()), page);
+                : "");
+    return new FormPage("policy/parts/removal.vm", draft.page("Remove"), page);
   }
 
   private static Link referenceLink(OpenDraft draft, FrameworkError error) {
@@ -132,9 +133,7 @@ public class SectionRemovalController extends AbstractController {
       return List.of();
     }
     Set<String> codes =
-        OWNERS.get(kind).stream()
-            .map(code -> code + id)
-            .collect(java.util.stream.Collectors.toSet());
+        OWNERS.get(kind).stream().map(code -> code + id).collect(Collectors.toSet());
     String cases = Urls.of("p", draft.caller().user().partnership().value(), "cases") + "/";
     return listService.owedBy(draft.caller().user(), codes).stream()
         .filter(row -> !row.reference().isEmpty())
@@ -148,7 +147,7 @@ public class SectionRemovalController extends AbstractController {
   }
 
   private Stream<Link> casesAtStep(OpenDraft draft, String at) {
-    String step = EditablePolicy.lastSegment(at);
+    String step = PolicyPath.of(at).key();
     String partnershipId = draft.caller().user().partnership().value();
     return draft.base().framework().stream()
         .flatMap(framework -> framework.pathways().stream())

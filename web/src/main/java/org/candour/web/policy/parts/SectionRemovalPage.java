@@ -2,7 +2,6 @@ package org.candour.web.policy.parts;
 
 import java.util.List;
 import org.candour.web.common.Link;
-import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the consequences of removing a section.
@@ -30,5 +29,4 @@ public record SectionRemovalPage(
     List<Link> meetings,
     List<String> kept,
     List<String> notes,
-    String merge,
-    ErrorSummary errors) {}
+    String merge) {}

@@ -9,6 +9,7 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.prose.PolicyChanges.Changed;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.RuleDescription;
 
 /**
@@ -70,14 +71,10 @@ public record SentenceView(
       OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> defects) {
     List<String> errors = new ArrayList<>();
     for (FrameworkError error : defects) {
-      if (within(error.location().path(), policyStatement.at())) {
+      if (PolicyPath.of(error.location().path()).isWithin(policyStatement.at())) {
         errors.add(draft.plainChecks().line(error));
       }
     }
     return errors;
-  }
-
-  static boolean within(String path, String at) {
-    return path.equals(at) || path.startsWith(at + ".") || path.startsWith(at + "[");
   }
 }

@@ -32,6 +32,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.policy.parts.OpenDraft;
 import org.candour.web.policy.parts.PolicyFormAdapter;
 import org.jsoup.Jsoup;
@@ -81,8 +82,11 @@ class PathwayPagesTest {
 
   /** Renders a page, and asserts that ids are unique and that labels and fragment links resolve. */
   private static Document render(OpenDraft draft, String template, Object view) {
-    Document page =
-        Jsoup.parse(TestPageRenderer.page("policy/builder/" + template, draft.page("Title"), view));
+    return valid(TestPageRenderer.page("policy/builder/" + template, draft.page("Title"), view));
+  }
+
+  private static Document valid(String html) {
+    Document page = Jsoup.parse(html);
     List<String> ids = page.select("[id]").eachAttr("id");
     assertThat(ids).doesNotHaveDuplicates().containsAll(page.select("label").eachAttr("for"));
     page.select("main a[href^=#]")
@@ -106,7 +110,10 @@ class PathwayPagesTest {
   private static void form(OpenDraft draft, String path) {
     BuilderForm form = BuilderForm.at(draft.read().text().orElseThrow(), path).orElseThrow();
     FormData values = PolicyFormAdapter.initialFormData(form.values().asMap());
-    render(draft, "form.vm", new BuilderPageFactory(draft, path, form, values, List.of()).page(2));
+    valid(
+        TestPageRenderer.html(
+            FormFlow.of(state -> new BuilderPageFactory(draft, path, form, state.data()).page(2))
+                .show(values)));
   }
 
   @ParameterizedTest

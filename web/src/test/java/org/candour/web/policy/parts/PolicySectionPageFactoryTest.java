@@ -29,6 +29,7 @@ import org.candour.config.prose.PolicyStatement;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +96,7 @@ class PolicySectionPageFactoryTest {
   }
 
   private static String form(OpenDraft draft, SectionEditRequest request, EditTarget target) {
-    if (target.look() == EditTarget.EditorKind.LIST) {
+    if (target.editor() == EditTarget.EditorKind.LIST) {
       String list = renderValid(draft, "list.vm", SectionListPage.of(draft, target));
       if (!target.part().isEmpty()) {
         SectionEditRequest adding = new SectionEditRequest(target.at(), "", true, false);
@@ -107,21 +108,23 @@ class PolicySectionPageFactoryTest {
   }
 
   private static String part(OpenDraft draft, SectionEditRequest request) {
-    PolicySectionPageFactory pages =
-        new PolicySectionPageFactory(
-            draft,
-            request,
-            PolicyFormAdapter.initialFormData(
-                request.sheet(draft.read().text().orElseThrow()).currentValues()),
-            List.of());
-    return renderValid(draft, "part.vm", pages.page(2));
+    FormData values =
+        PolicyFormAdapter.initialFormData(
+            request.editForm(draft.read().text().orElseThrow()).currentValues());
+    return valid(
+        "part.vm",
+        TestPageRenderer.html(PolicySectionController.flow(draft, request, 2).show(values)));
   }
 
   /**
    * Renders the page, asserting that its ids are unique and that every label refers to one of them.
    */
   private static String renderValid(OpenDraft draft, String template, Object view) {
-    String html = TestPageRenderer.page("policy/parts/" + template, draft.page("T"), view);
+    return valid(
+        template, TestPageRenderer.page("policy/parts/" + template, draft.page("T"), view));
+  }
+
+  private static String valid(String template, String html) {
     List<String> ids = all(ID, html);
     assertEquals(
         new HashSet<>(ids).size(), ids.size(), () -> template + " twice: " + duplicate(ids));

@@ -38,7 +38,7 @@ class SectionEditRequestTest {
   private static void assertRoundTrips(OpenDraft draft, SectionEditRequest request) {
     EditablePolicy policy = draft.read().text().orElseThrow();
     EditTarget target = request.target(policy);
-    if (target.look() != EditTarget.EditorKind.LIST) {
+    if (target.editor() != EditTarget.EditorKind.LIST) {
       String address = request.actionUrl(draft, policy);
       SectionEditRequest again =
           SectionEditRequest.of(address.substring(address.lastIndexOf('/') + 1));
