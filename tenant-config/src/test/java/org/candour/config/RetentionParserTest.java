@@ -94,7 +94,7 @@ class RetentionParserTest {
       assertEquals(List.of(), form.validate(submission));
       String text =
           PolicyMarkdownRenderer.of(plain(YamlEdits.apply(SILENT, form.edits(submission))));
-      assertTrue(text.contains("is kept for 7 years"), form.at());
+      assertTrue(text.contains("is kept for 7 years"), form.at().text());
     }
     PolicySectionForm untouched = PolicySectionForm.of(policy, "retention", "retention");
     assertEquals(

@@ -46,9 +46,7 @@ final class AgendaParser {
         section.text("name"),
         context.rules().of(section),
         section.has("in") ? MonthListParser.of(section, "in", context) : Set.<Month>of(),
-        section.flag("public", false)
-            ? Publicity.PUBLIC
-            : exempt ? Publicity.EXEMPT : Publicity.NOT_SET,
+        publicity(section, exempt),
         exempt ? Optional.of(section.text("because")) : Optional.empty(),
         section.items("lists").stream()
             .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing))
@@ -67,5 +65,12 @@ final class AgendaParser {
             .orElse(""),
         section.text("step"),
         section.optionalText("came to").map(YamlNode.Text::text));
+  }
+
+  private static Publicity publicity(YamlSection section, boolean exempt) {
+    if (section.flag("public", false)) {
+      return Publicity.PUBLIC;
+    }
+    return exempt ? Publicity.EXEMPT : Publicity.NOT_SET;
   }
 }

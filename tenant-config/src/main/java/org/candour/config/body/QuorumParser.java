@@ -114,10 +114,9 @@ final class QuorumParser {
                         node, context.frameworkErrors(), part -> parts(part, remote))));
     if (parts.isEmpty()) {
       section.reportError(Kind.MISSING, "each of");
+      return new EachOf(List.of(), remote);
     }
-    return parts.size() == 1
-        ? parts.get(0)
-        : parts.isEmpty() ? new EachOf(List.of(), remote) : new CombinedQuorum(parts);
+    return parts.size() == 1 ? parts.get(0) : new CombinedQuorum(parts);
   }
 
   private Quorum counted(YamlSection section, RemoteAttendanceRule remote) {
@@ -181,9 +180,9 @@ final class QuorumParser {
    * interpretation.
    */
   private Quorum capped(YamlSection section, int count, RemoteAttendanceRule remote) {
-    Optional<YamlNode.Text> most = section.optionalText("of whom at most");
-    Share share = most.flatMap(this::share).orElse(Share.half());
-    QuorumParty who =
+    Optional<YamlNode.Text> maximum = section.optionalText("of whom at most");
+    Share share = maximum.flatMap(this::share).orElse(Share.half());
+    QuorumParty counted =
         section
             .required("in seats")
             .flatMap(section::text)
@@ -191,7 +190,7 @@ final class QuorumParser {
             .orElse(QuorumParty.seat("", ""));
     return new CappedQuorum(
         count,
-        who,
+        counted,
         share,
         KeywordSet.CAPS.of(
             section.required("share is").flatMap(section::text), context.frameworkErrors()),

@@ -65,7 +65,12 @@ final class ThresholdParser {
   }
 
   private static Optional<Threshold> share(String text, boolean more) {
-    String plain = text.equals("half") ? "1/2" : text.equals("all") ? "1/1" : text;
+    String plain =
+        switch (text) {
+          case "half" -> "1/2";
+          case "all" -> "1/1";
+          default -> text;
+        };
     Matcher matcher = SHARE.matcher(plain);
     if (!matcher.matches()) {
       return Optional.empty();

@@ -95,7 +95,7 @@ final class CharsetDetectingDecoder {
   /** Returns whether a multi-byte UTF-8 sequence starts here. */
   private boolean startsUtf8Sequence(int at) {
     int first = bytes[at] & 0xFF;
-    int more = first >= 0xF0 ? 3 : first >= 0xE0 ? 2 : first >= 0xC2 ? 1 : 0;
+    int more = continuationBytes(first);
     for (int i = at + 1; i <= at + more; i++) {
       if (i >= bytes.length || (bytes[i] & 0xC0) != 0x80) {
         return false;
@@ -112,5 +112,15 @@ final class CharsetDetectingDecoder {
       column = bytes[i] == '\n' ? 1 : column + 1;
     }
     return new SourceLocation("", line, column);
+  }
+
+  private static int continuationBytes(int first) {
+    if (first >= 0xF0) {
+      return 3;
+    }
+    if (first >= 0xE0) {
+      return 2;
+    }
+    return first >= 0xC2 ? 1 : 0;
   }
 }

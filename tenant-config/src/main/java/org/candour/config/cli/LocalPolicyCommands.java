@@ -67,8 +67,8 @@ record LocalPolicyCommands(PrintStream to) {
     Path is = given.file(1);
     boolean wasSound = loadIfValid(was).isPresent();
     boolean sound = loadIfValid(is).isPresent() && wasSound;
-    Optional<String> before = said(was);
-    Optional<String> now = said(is);
+    Optional<String> before = readPolicy(was);
+    Optional<String> now = readPolicy(is);
     if (before.isEmpty() || now.isEmpty()) {
       to.println("Fix these errors before comparing.");
       return PolicyCommand.AGAINST;
@@ -81,7 +81,7 @@ record LocalPolicyCommands(PrintStream to) {
   }
 
   /** Reads a policy's text; empty if it cannot be rendered as sentences. */
-  private static Optional<String> said(Path file) {
+  private static Optional<String> readPolicy(Path file) {
     return SavedTextCleaner.decode(CliArguments.bytes(file), new ErrorCollector())
         .filter(text -> ParsedDraft.policy(text).isPresent());
   }
@@ -93,15 +93,15 @@ record LocalPolicyCommands(PrintStream to) {
         chapter = changedSentence.chapter();
         to.println(chapter);
       }
-      said("-", changedSentence.was());
-      said("+", changedSentence.is());
+      printChange("-", changedSentence.was());
+      printChange("+", changedSentence.is());
     }
     if (changes.isEmpty()) {
       to.println("No differences.");
     }
   }
 
-  private void said(String sign, String sentence) {
+  private void printChange(String sign, String sentence) {
     if (!sentence.isEmpty()) {
       to.println("  " + sign + " " + sentence);
     }

@@ -187,8 +187,8 @@ final class PolicyApiClient {
     return token;
   }
 
-  private String requireSetting(String what, String otherwise) {
-    return Optional.ofNullable(service.get(what))
+  private String requireSetting(String name, String otherwise) {
+    return Optional.ofNullable(service.get(name))
         .map(String::strip)
         .filter(value -> !value.isEmpty())
         .orElseThrow(() -> new UsageException(otherwise));

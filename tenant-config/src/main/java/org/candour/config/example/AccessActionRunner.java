@@ -19,9 +19,9 @@ record AccessActionRunner(ExampleCommand.Access act) {
    */
   EngineReply of(ExampleActionRunner runner, ExampleAction action) {
     boolean self =
-        act.what().equals("asked")
-            || act.what().equals("conflict")
-            || act.what().equals("declared");
+        act.operation().equals("asked")
+            || act.operation().equals("conflict")
+            || act.operation().equals("declared");
     return runner.submit(
         action, self ? act.person() : runner.run().businessUnitMember(), toEvent(runner));
   }
@@ -29,7 +29,7 @@ record AccessActionRunner(ExampleCommand.Access act) {
   private JournalEvent toEvent(ExampleActionRunner runner) {
     PersonId person = ExamplePeople.person(act.person());
     LocalDate until = act.until().orElseGet(runner.run()::today);
-    return switch (act.what()) {
+    return switch (act.operation()) {
       case "asked" -> new AccessEvent.AccessAsked(person, REASON);
       case "given" -> new AccessEvent.AccessGiven(person, until, Map.of());
       case "refused" -> new AccessEvent.AccessRefused(person, REASON);

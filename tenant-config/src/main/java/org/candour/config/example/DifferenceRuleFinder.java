@@ -29,8 +29,8 @@ record DifferenceRuleFinder(ExampleExpectations then, EngineReply reply) {
   private Collection<String> rules(List<String> at, Object value) {
     return switch (at.isEmpty() ? "" : at.get(0)) {
       case "refused" -> changedRules(then.refused().orElse(Set.of()), value);
-      case "overdue" -> changedRules(then.overdue().orElse(Set.of()), value);
-      case "met late" -> changedRules(then.metLate().orElse(Set.of()), value);
+      case "overdue" -> changedRules(then.deadlines().overdue().orElse(Set.of()), value);
+      case "met late" -> changedRules(then.deadlines().metLate().orElse(Set.of()), value);
       case "marked" -> changedRules(then.marks().getOrDefault(at.get(1), Set.of()), value);
       case "due", "tests", "programme" -> List.of(at.get(1));
       case "quorum", "missing" -> of(reply.constitution().flatMap(Constitution::quorumRule));

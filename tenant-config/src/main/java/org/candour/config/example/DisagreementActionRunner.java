@@ -36,7 +36,8 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction action
             .flatMap(position -> position.next(run.facts()))
             .map(EscalationPath.ReachedLevel::number)
             .orElse(2);
-    int rung = escalate.rung().filter(r -> r.matches("[1-9]")).map(Integer::parseInt).orElse(next);
+    int level =
+        escalate.level().filter(r -> r.matches("[1-9]")).map(Integer::parseInt).orElse(next);
     return runner.atMeeting(
         action,
         escalate.meeting(),
@@ -44,7 +45,7 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction action
             escalate.step(), resolver(runner.step(action, escalate.step()))),
         sitting ->
             new DecisionEvent.DisagreementEscalated(
-                review(), escalate.step(), rung, Map.of(), sitting));
+                review(), escalate.step(), level, Map.of(), sitting));
   }
 
   private EngineReply settle(ExampleCommand.Settle settle) {

@@ -239,13 +239,15 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     Map<String, ExampleCommand.Part> present = new LinkedHashMap<>();
     Optional<YamlNode> node = section.required("present");
     if (node.isPresent() && node.get() instanceof YamlNode.Keys keys) {
-      keys.entries().forEach((who, entry) -> present.put(who, part(section, entry.value())));
+      keys.entries()
+          .forEach((personName, entry) -> present.put(personName, part(section, entry.value())));
     } else {
       readers
           .set(section, "present")
           .forEach(
-              who ->
-                  present.put(who, new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM)));
+              personName ->
+                  present.put(
+                      personName, new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM)));
     }
     return present;
   }

@@ -186,18 +186,18 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       ExampleAction action,
       Optional<ExampleCommand.Meeting> meeting,
       OwnedStep owed,
-      Function<Optional<Sitting>, JournalEvent> what) {
+      Function<Optional<Sitting>, JournalEvent> toEvent) {
     return meeting.isPresent() && owed.by().orElse(null) instanceof Owner.OfBody body
         ? new ExampleMeetingRunner(run)
             .hold(
                 action,
                 new ExampleMeetingRunner.Item(review(action), owed.step(), body.body()),
                 meeting.get(),
-                sitting -> what.apply(Optional.of(sitting)))
+                sitting -> toEvent.apply(Optional.of(sitting)))
         : submit(
             action,
             owed.by().map(run::holderOf).orElseGet(run::businessUnitMember),
-            what.apply(Optional.empty()));
+            toEvent.apply(Optional.empty()));
   }
 
   /** Plans a body's decision for a meeting, and any other step for a date. */

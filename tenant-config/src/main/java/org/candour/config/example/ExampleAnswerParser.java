@@ -79,13 +79,14 @@ record ExampleAnswerParser(ExampleParseContext readers, YamlSection section) {
   /** Validates a value against its field. Group answers are left for the engine to validate. */
   private Optional<Value> validated(YamlNode node, Value value, Field field) {
     boolean given = !field.parts().isEmpty() || field.validate(value).isEmpty();
-    return given
-        ? Optional.of(value)
-        : reportInvalid(node, node instanceof YamlNode.Text text ? text.text() : "this", field);
+    if (given) {
+      return Optional.of(value);
+    }
+    return reportInvalid(node, node instanceof YamlNode.Text text ? text.text() : "this", field);
   }
 
-  private Optional<Value> reportInvalid(YamlNode node, String what, Field field) {
-    readers.frameworkErrors().add(node.location(), Kind.NO_ANSWER_TO_IT, what, field.label());
+  private Optional<Value> reportInvalid(YamlNode node, String written, Field field) {
+    readers.frameworkErrors().add(node.location(), Kind.NO_ANSWER_TO_IT, written, field.label());
     return Optional.empty();
   }
 

@@ -25,41 +25,44 @@ record ExampleAttendanceBuilder(ExampleRun run) {
    * Returns member if the person is eligible, otherwise deputy. Falls back to member, which the
    * engine then refuses.
    */
-  AttendanceClass attendanceClass(String who, Body body) {
-    return offers(who, body, run.facts()).stream()
+  AttendanceClass attendanceClass(String personName, Body body) {
+    return offers(personName, body, run.facts()).stream()
         .map(SeatOffer::as)
         .sorted()
         .findFirst()
         .orElse(AttendanceClass.MEMBER);
   }
 
-  private List<SeatOffer> offers(String who, Body body, Facts facts) {
-    return seating(body).of(ExamplePeople.person(who), who, run.today(), facts).offers();
+  private List<SeatOffer> offers(String personName, Body body, Facts facts) {
+    return seating(body)
+        .of(ExamplePeople.person(personName), personName, run.today(), facts)
+        .offers();
   }
 
   SeatResolver seating(Body body) {
     return new SeatResolver(run.framework().register(), body, run.appointments());
   }
 
-  List<Attendee> attendees(String who, ExampleCommand.Part part, Body body, Facts facts) {
-    Set<String> posts = run.appointments().postsOf(ExamplePeople.person(who), run.today());
-    AttendanceClass attendanceClass = part.as().orElseGet(() -> attendanceClass(who, body));
+  List<Attendee> attendees(String personName, ExampleCommand.Part part, Body body, Facts facts) {
+    Set<String> posts = run.appointments().postsOf(ExamplePeople.person(personName), run.today());
+    AttendanceClass attendanceClass = part.as().orElseGet(() -> attendanceClass(personName, body));
     List<Attendee> seated =
         attendanceClass.seated()
-            ? offers(who, body, facts).stream()
+            ? offers(personName, body, facts).stream()
                 .filter(offer -> offer.as() == attendanceClass)
-                .map(o -> o.toAttendee(posts, part.mode(), who, run.framework().register()))
+                .map(o -> o.toAttendee(posts, part.mode(), personName, run.framework().register()))
                 .toList()
             : List.of();
-    return seated.isEmpty()
-        ? List.of(
-            Attendee.guest(
-                ExamplePeople.person(who),
-                run.agencyOf(who),
-                attendanceClass.seated() ? AttendanceClass.INVITEE : attendanceClass,
-                part.mode(),
-                who))
-        : seated;
+    if (!seated.isEmpty()) {
+      return seated;
+    }
+    return List.of(
+        Attendee.guest(
+            ExamplePeople.person(personName),
+            run.agencyOf(personName),
+            attendanceClass.seated() ? AttendanceClass.INVITEE : attendanceClass,
+            part.mode(),
+            personName));
   }
 
   /** Builds the votes. Every seated attendee votes in favour unless the example says otherwise. */
@@ -74,12 +77,12 @@ record ExampleAttendanceBuilder(ExampleRun run) {
     }
     List<Vote> votes = new ArrayList<>();
     for (Attendee attendee : present) {
-      String who = attendee.person().value();
+      String personName = attendee.person().value();
       if (attendee.seat().isPresent()
-          && !meeting.silent().contains(who)
+          && !meeting.silent().contains(personName)
           && votes.stream().noneMatch(v -> v.person().equals(attendee.person()))
           && (attendee.terms().votes() || meeting.votes())) {
-        votes.add(new Vote(attendee.person(), attendee.seat().get(), ballot(meeting, who)));
+        votes.add(new Vote(attendee.person(), attendee.seat().get(), ballot(meeting, personName)));
       }
     }
     meeting
@@ -93,10 +96,11 @@ record ExampleAttendanceBuilder(ExampleRun run) {
     return votes;
   }
 
-  private static Ballot ballot(ExampleCommand.Meeting meeting, String who) {
-    return meeting.against().contains(who)
-        ? Ballot.NO
-        : meeting.abstain().contains(who) ? Ballot.ABSTAIN : Ballot.AYE;
+  private static Ballot ballot(ExampleCommand.Meeting meeting, String personName) {
+    if (meeting.against().contains(personName)) {
+      return Ballot.NO;
+    }
+    return meeting.abstain().contains(personName) ? Ballot.ABSTAIN : Ballot.AYE;
   }
 
   /** Returns a meeting of the body with a member in every filled place. */
@@ -104,8 +108,8 @@ record ExampleAttendanceBuilder(ExampleRun run) {
     Facts facts = run.facts();
     Map<String, ExampleCommand.Part> present = new LinkedHashMap<>();
     Map<String, Integer> taken = new HashMap<>();
-    for (String who : people()) {
-      offers(who, body, facts).stream()
+    for (String personName : people()) {
+      offers(personName, body, facts).stream()
           .filter(offer -> offer.as() == AttendanceClass.MEMBER)
           .map(SeatOffer::seat)
           .filter(seat -> taken.getOrDefault(seat.id(), 0) < seat.places())
@@ -114,7 +118,7 @@ record ExampleAttendanceBuilder(ExampleRun run) {
               seat -> {
                 taken.merge(seat.id(), 1, Integer::sum);
                 present.put(
-                    who,
+                    personName,
                     new ExampleCommand.Part(
                         Optional.of(AttendanceClass.MEMBER), MeetingMode.IN_ROOM));
               });

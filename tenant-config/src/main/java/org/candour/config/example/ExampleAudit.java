@@ -60,28 +60,31 @@ record ExampleAudit(ExampleActionRunner runner, ExampleAction action) {
 
   /** Sends the forms with which an agency completes this step, if the audit is answered at it. */
   void supplyForms(Step step, String agency) {
-    audit()
-        .filter(audit -> audit.rules().returns().equals(step.id()) && asked(audit).contains(agency))
-        .ifPresent(
-            audit -> {
-              Map<String, AuditAnswer> nothing = new HashMap<>();
-              audit
-                  .questions()
-                  .forEach(
-                      question ->
-                          nothing.put(
-                              question.id(), new AuditAnswer(AuditAnswer.NO_INFORMATION, "", "")));
-              audit
-                  .unanswered(agency)
-                  .forEach(
-                      subject ->
-                          submit(
-                              new AuditEvent.AuditFormSent(
-                                  runner.review(action),
-                                  agency,
-                                  subject.id(),
-                                  AuditFields.of(audit.questions(), nothing))));
-            });
+    Optional<Audit> open =
+        audit()
+            .filter(
+                audit ->
+                    audit.rules().returns().equals(step.id()) && asked(audit).contains(agency));
+    if (open.isEmpty()) {
+      return;
+    }
+    Audit audit = open.get();
+    Map<String, AuditAnswer> nothing = new HashMap<>();
+    audit
+        .questions()
+        .forEach(
+            question ->
+                nothing.put(question.id(), new AuditAnswer(AuditAnswer.NO_INFORMATION, "", "")));
+    audit
+        .unanswered(agency)
+        .forEach(
+            subject ->
+                submit(
+                    new AuditEvent.AuditFormSent(
+                        runner.review(action),
+                        agency,
+                        subject.id(),
+                        AuditFields.of(audit.questions(), nothing))));
   }
 
   private Set<String> asked(Audit audit) {

@@ -60,17 +60,17 @@ sealed interface ExampleCommand {
      * Returns this meeting chaired by the given person, who is added as in attendance if not
      * already present.
      */
-    Meeting chairedBy(String who) {
+    Meeting chairedBy(String personName) {
       Map<String, Part> attendees = new LinkedHashMap<>(present);
       attendees.putIfAbsent(
-          who, new Part(Optional.of(AttendanceClass.IN_ATTENDANCE), MeetingMode.IN_ROOM));
+          personName, new Part(Optional.of(AttendanceClass.IN_ATTENDANCE), MeetingMode.IN_ROOM));
       return new Meeting(
           attendees,
           against,
           abstain,
           silent,
           interests,
-          Optional.of(who),
+          Optional.of(personName),
           business,
           votes,
           casting);
@@ -125,7 +125,7 @@ sealed interface ExampleCommand {
    * Escalates a disagreement, at a meeting if a body escalates it. With no level, it goes to the
    * next.
    */
-  record Escalate(String step, Optional<String> rung, Optional<Meeting> meeting)
+  record Escalate(String step, Optional<String> level, Optional<Meeting> meeting)
       implements ExampleCommand {}
 
   /** Settles a disagreement at its current level, at a meeting if that level is a body. */
@@ -144,10 +144,11 @@ sealed interface ExampleCommand {
   /**
    * Records an event about access to the case.
    *
-   * @param what asked, given, refused, ended, conflict, conflict ended or declared
+   * @param operation asked, given, refused, ended, conflict, conflict ended or declared
    * @param until the last day of the access granted
    */
-  record Access(String what, String person, Optional<LocalDate> until, Set<String> declarations)
+  record Access(
+      String operation, String person, Optional<LocalDate> until, Set<String> declarations)
       implements ExampleCommand {}
 
   /** Proposes an appointment, with the answers as the appointee's declarations. */

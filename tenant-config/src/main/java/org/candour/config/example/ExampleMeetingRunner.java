@@ -55,15 +55,19 @@ record ExampleMeetingRunner(ExampleRun run) {
             id, action.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
     events.add(
         new AgendaEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
-    meeting.present().forEach((who, part) -> events.add(arrival(id, who, part, constitution)));
+    meeting
+        .present()
+        .forEach((personName, part) -> events.add(arrival(id, personName, part, constitution)));
     meeting
         .chair()
-        .filter(who -> !who.equals(NO_CHAIR))
-        .ifPresent(who -> events.add(new AttendanceEvent.ChairTaken(id, person(who))));
+        .filter(personName -> !personName.equals(NO_CHAIR))
+        .ifPresent(
+            personName -> events.add(new AttendanceEvent.ChairTaken(id, person(personName))));
     meeting
         .interests()
         .forEach(
-            who -> events.add(new AgendaEvent.InterestDeclared(id, id + "-item", person(who))));
+            personName ->
+                events.add(new AgendaEvent.InterestDeclared(id, id + "-item", person(personName))));
     ExampleAction asTeam =
         new ExampleAction(
             action.location(),
@@ -116,27 +120,27 @@ record ExampleMeetingRunner(ExampleRun run) {
     Chair chair =
         constitution.body().chair().chair(run.facts(), run.today(), run.framework().register());
     return turnout().people().stream()
-        .filter(who -> mayChair(who, chair, meeting))
-        .min(Comparator.comparing(who -> !meeting.present().containsKey(who)))
+        .filter(personName -> mayChair(personName, chair, meeting))
+        .min(Comparator.comparing(personName -> !meeting.present().containsKey(personName)))
         .map(meeting::chairedBy)
         .orElse(meeting);
   }
 
-  private boolean mayChair(String who, Chair chair, ExampleCommand.Meeting meeting) {
-    Set<String> posts = run.appointments().postsOf(person(who), run.today());
-    boolean turn = chair.agency().isPresent() && chair.agency().equals(run.agencyOf(who));
+  private boolean mayChair(String personName, Chair chair, ExampleCommand.Meeting meeting) {
+    Set<String> posts = run.appointments().postsOf(person(personName), run.today());
+    boolean turn = chair.agency().isPresent() && chair.agency().equals(run.agencyOf(personName));
     return posts.stream().anyMatch(chair.posts()::contains)
-        || (turn && meeting.present().containsKey(who));
+        || (turn && meeting.present().containsKey(personName));
   }
 
   private JournalEvent arrival(
-      String meeting, String who, ExampleCommand.Part part, Constitution constitution) {
+      String meeting, String personName, ExampleCommand.Part part, Constitution constitution) {
     return new AttendanceEvent.Arrived(
         meeting,
-        person(who),
-        run.agencyOf(who),
+        person(personName),
+        run.agencyOf(personName),
         Optional.empty(),
-        part.as().orElseGet(() -> turnout().attendanceClass(who, constitution.body())),
+        part.as().orElseGet(() -> turnout().attendanceClass(personName, constitution.body())),
         part.mode());
   }
 
@@ -151,8 +155,8 @@ record ExampleMeetingRunner(ExampleRun run) {
     meet.meeting()
         .present()
         .forEach(
-            (who, part) ->
-                present.addAll(turnout().attendees(who, part, constitution.body(), facts)));
+            (personName, part) ->
+                present.addAll(turnout().attendees(personName, part, constitution.body(), facts)));
     LocalDate day = run.today();
     SeatOccupancy occupancy =
         SeatOccupancy.of(
@@ -207,7 +211,10 @@ record ExampleMeetingRunner(ExampleRun run) {
         constitution.body().seatsFor(facts),
         present,
         turnout().votes(meeting, present, constitution),
-        meeting.chair().filter(who -> !who.equals(NO_CHAIR)).map(ExampleMeetingRunner::person),
+        meeting
+            .chair()
+            .filter(personName -> !personName.equals(NO_CHAIR))
+            .map(ExampleMeetingRunner::person),
         meeting.business(),
         facts);
   }
@@ -217,8 +224,8 @@ record ExampleMeetingRunner(ExampleRun run) {
         .orElseThrow(() -> new InvalidExampleException("There is no body “" + body + "”."));
   }
 
-  private static PersonId person(String who) {
-    return ExamplePeople.person(who);
+  private static PersonId person(String personName) {
+    return ExamplePeople.person(personName);
   }
 
   /** Returns a meeting of the body with a member in every filled place. */

@@ -25,24 +25,24 @@ import org.candour.domain.pathway.Step;
 record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) {
 
   /** Returns the id's text, reporting an error if it is not among {@code ids}. */
-  String checkReference(String what, YamlNode.Text id, Collection<String> ids) {
+  String checkReference(String kind, YamlNode.Text id, Collection<String> ids) {
     if (!ids.contains(id.text())) {
       frameworkErrors.add(
-          id.location(), Kind.DANGLING, what, id.text(), frameworkErrors.nearest(id.text(), ids));
+          id.location(), Kind.DANGLING, kind, id.text(), frameworkErrors.nearest(id.text(), ids));
     }
     return id.text();
   }
 
   Optional<String> optionalReference(
-      YamlSection section, String key, String what, Collection<String> ids) {
-    return section.optionalText(key).map(text -> checkReference(what, text, ids));
+      YamlSection section, String key, String kind, Collection<String> ids) {
+    return section.optionalText(key).map(text -> checkReference(kind, text, ids));
   }
 
-  String requiredReference(YamlSection section, String key, String what, Collection<String> ids) {
+  String requiredReference(YamlSection section, String key, String kind, Collection<String> ids) {
     return section
         .required(key)
         .flatMap(section::text)
-        .map(t -> checkReference(what, t, ids))
+        .map(t -> checkReference(kind, t, ids))
         .orElse("");
   }
 
@@ -52,9 +52,9 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
     return all;
   }
 
-  Set<String> set(YamlSection section, String key, String what, Collection<String> ids) {
+  Set<String> set(YamlSection section, String key, String kind, Collection<String> ids) {
     Set<String> all = new LinkedHashSet<>();
-    section.texts(key).forEach(text -> all.add(checkReference(what, text, ids)));
+    section.texts(key).forEach(text -> all.add(checkReference(kind, text, ids)));
     return all;
   }
 

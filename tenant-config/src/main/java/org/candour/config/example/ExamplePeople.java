@@ -70,8 +70,8 @@ final class ExamplePeople {
     if (seat.posts().isEmpty()) {
       HoldsSeat holding = new HoldsSeat(body.id(), seat.id());
       all.add(appointment(person, agency, holding));
-      for (int place = 2; place <= seat.places(); place++) {
-        all.add(appointment(person + "/" + place, agency, holding));
+      for (int number = 2; number <= seat.places(); number++) {
+        all.add(appointment(person + "/" + number, agency, holding));
       }
     }
     all.add(appointment(person + "/deputy", agency, new Deputises(body.id(), seat.id())));

@@ -95,10 +95,10 @@ record ExampleRecurrenceFormatter(ExampleRun run) {
   }
 
   private static String format(ExpectedOccurrence expected) {
-    return expected.state() == ExpectedOccurrence.State.OPEN
-        ? "by " + expected.by()
-        : expected.state() == ExpectedOccurrence.State.KEPT
-            ? "kept"
-            : expected.state().name().toLowerCase(Locale.UK) + " " + expected.by();
+    return switch (expected.state()) {
+      case OPEN -> "by " + expected.by();
+      case KEPT -> "kept";
+      default -> expected.state().name().toLowerCase(Locale.UK) + " " + expected.by();
+    };
   }
 }

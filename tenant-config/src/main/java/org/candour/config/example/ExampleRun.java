@@ -191,13 +191,13 @@ final class ExampleRun {
   }
 
   /** Returns the case as visible to the person. */
-  VisibleCase visibleTo(String who) {
-    return Engine.visibleTo(caseFile(), status(), ExamplePeople.person(who));
+  VisibleCase visibleTo(String personName) {
+    return Engine.visibleTo(caseFile(), status(), ExamplePeople.person(personName));
   }
 
   /** Returns whether the person has access to the case. */
-  boolean hasAccess(String who) {
-    return Engine.checkAccess(caseFile(), status(), ExamplePeople.person(who)).open();
+  boolean hasAccess(String personName) {
+    return Engine.checkAccess(caseFile(), status(), ExamplePeople.person(personName)).open();
   }
 
   /**
@@ -210,11 +210,11 @@ final class ExampleRun {
             .review(review(type))
             .flatMap(r -> r.step(step.id()))
             .flatMap(StepStatus::escalation);
-    Optional<String> ladder =
+    Optional<String> pathId =
         step instanceof Step.Decision decision ? decision.escalationPath() : Optional.empty();
     return at.isPresent()
         ? at.flatMap(escalationPosition -> escalationPosition.settles(facts()))
-        : ladder
+        : pathId
             .map(framework.escalationPaths()::get)
             .flatMap((EscalationPath escalationPath) -> escalationPath.settles(facts()));
   }

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Chair;
@@ -86,82 +88,47 @@ final class ExpectationComparison {
     if (!differences.isEmpty()) {
       return differences;
     }
-    then.marks()
-        .forEach(
-            (kind, rules) ->
-                compareSet(List.of("marked", kind), "Marked " + kind, rules, marked(kind)));
-    then.due()
-        .forEach(
-            (rule, due) -> compareText(List.of("due", rule), "Due by " + rule, due, dues.of(rule)));
-    then.overdue()
+    compareSets("marked", "Marked ", then.marks(), this::marked);
+    compareTexts("due", "Due by ", then.deadlines().due(), dues::of);
+    then.deadlines()
+        .overdue()
         .ifPresent(rules -> compareSet(List.of("overdue"), "Overdue", rules, dues.overdue()));
-    then.metLate()
+    then.deadlines()
+        .metLate()
         .ifPresent(rules -> compareSet(List.of("met late"), "Met late", rules, dues.metLate()));
-    then.tests()
-        .forEach(
-            (rule, answer) ->
-                compareText(List.of("tests", rule), "Test " + rule, answer, steps.test(rule)));
-    then.steps()
-        .forEach(
-            (step, state) ->
-                compareText(List.of("steps", step), "Step " + step, state, steps.state(step)));
-    then.options()
-        .forEach(
-            (step, options) ->
-                compareSet(
-                    List.of("options", step), "Options of " + step, options, steps.options(step)));
-    then.seats()
-        .forEach(
-            (body, seats) ->
-                compareSet(List.of("seats", body), "Seats of " + body, seats, steps.seats(body)));
-    then.settles()
-        .forEach(
-            (step, who) ->
-                compareText(
-                    List.of("settles", step), "Settles " + step, who, steps.resolver(step)));
-    then.tells()
-        .forEach(
-            (step, who) ->
-                compareSet(List.of("tells", step), "Told by " + step, who, steps.recipients(step)));
-    then.unheld()
-        .forEach(
-            (post, by) -> compareSet(List.of("unheld", post), "Without " + post, by, unheld(post)));
-    then.unseen()
-        .forEach(
-            (who, steps) ->
-                compareSet(List.of("unseen", who), "Unseen by " + who, steps, unseen(who)));
+    compareTexts("tests", "Test ", then.progress().tests(), steps::test);
+    compareTexts("steps", "Step ", then.progress().steps(), steps::state);
+    compareSets("options", "Options of ", then.progress().options(), steps::options);
+    compareSets("seats", "Seats of ", then.people().seats(), steps::seats);
+    compareTexts("settles", "Settles ", then.people().settles(), steps::resolver);
+    compareSets("tells", "Told by ", then.people().tells(), steps::recipients);
+    compareSets("unheld", "Without ", then.people().unheld(), this::unheld);
+    compareSets("unseen", "Unseen by ", then.access().unseen(), this::unseen);
     compareAccess(then);
-    then.toDeclare()
-        .forEach(
-            (who, ids) ->
-                compareSet(
-                    List.of("to declare", who), "To be declared by " + who, ids, toDeclare(who)));
+    compareSets("to declare", "To be declared by ", then.access().toDeclare(), this::toDeclare);
     meeting(then);
-    then.programme()
-        .forEach(
-            (rule, how) ->
-                compareText(
-                    List.of("programme", rule), "Programme " + rule, how, formatter.of(rule)));
-    then.duties()
-        .forEach(
-            (duty, how) ->
-                compareText(List.of("duties", duty), "Duty " + duty, how, formatter.duty(duty)));
-    then.agenda()
-        .forEach(
-            (body, items) ->
-                compareSet(
-                    List.of("agenda", body), "Agenda of " + body, items, formatter.agenda(body)));
+    compareTexts("programme", "Programme ", then.schedule().programme(), formatter::of);
+    compareTexts("duties", "Duty ", then.schedule().duties(), formatter::duty);
+    compareSets("agenda", "Agenda of ", then.schedule().agenda(), formatter::agenda);
+    comparePapers(then.papers());
+    then.sentences().forEach(this::compareMessage);
+    return differences;
+  }
+
+  private void comparePapers(ExampleExpectations.Papers expected) {
     ExamplePaperFormatter papers = new ExamplePaperFormatter(run, example);
-    then.sees()
+    expected
+        .sees()
         .forEach(
-            (paper, who) ->
+            (paper, readers) ->
                 compareSet(
-                    List.of("sees", paper), "Seen " + paper, who, papers.visibility(paper, who)));
-    then.drawn()
-        .forEach(
-            (paper, from) ->
-                compareSet(List.of("drawn", paper), "Drawn " + paper, from, papers.sources(paper)));
-    then.entries()
+                    List.of("sees", paper),
+                    "Seen " + paper,
+                    readers,
+                    papers.visibility(paper, readers)));
+    compareSets("drawn", "Drawn ", expected.drawn(), papers::sources);
+    expected
+        .entries()
         .forEach(
             (paper, lines) ->
                 compareText(
@@ -169,14 +136,29 @@ final class ExpectationComparison {
                     "Entries " + paper,
                     String.join(", ", lines),
                     papers.entries(paper)));
-    then.drafts()
-        .ifPresent(expected -> compareSet(List.of("drafts"), "Drafts", expected, papers.drafts()));
-    then.sentences().forEach(this::compareMessage);
-    return differences;
+    expected
+        .drafts()
+        .ifPresent(drafts -> compareSet(List.of("drafts"), "Drafts", drafts, papers.drafts()));
+  }
+
+  private void compareTexts(
+      String key, String prefix, Map<String, String> expected, UnaryOperator<String> actual) {
+    expected.forEach(
+        (id, text) -> compareText(List.of(key, id), prefix + id, text, actual.apply(id)));
+  }
+
+  private void compareSets(
+      String key,
+      String prefix,
+      Map<String, Set<String>> expected,
+      Function<String, Set<String>> actual) {
+    expected.forEach(
+        (id, values) -> compareSet(List.of(key, id), prefix + id, values, actual.apply(id)));
   }
 
   private void meeting(ExampleExpectations then) {
-    then.quorum()
+    then.meeting()
+        .quorum()
         .ifPresent(
             q ->
                 compareText(
@@ -184,8 +166,11 @@ final class ExpectationComparison {
                     "Quorum",
                     q,
                     reply.quorum().map(v -> label(v.state())).orElse("none")));
-    then.missing().ifPresent(who -> compareSet(List.of("missing"), "Missing", who, missing()));
-    then.vote()
+    then.meeting()
+        .missing()
+        .ifPresent(expected -> compareSet(List.of("missing"), "Missing", expected, missing()));
+    then.meeting()
+        .vote()
         .ifPresent(
             v ->
                 compareText(
@@ -193,7 +178,9 @@ final class ExpectationComparison {
                     "Vote",
                     v,
                     reply.vote().map(o -> label(o.state())).orElse("none")));
-    then.chair().ifPresent(who -> compareSet(List.of("chair"), "Chair", who, chair()));
+    then.meeting()
+        .chair()
+        .ifPresent(expected -> compareSet(List.of("chair"), "Chair", expected, chair()));
   }
 
   private void refused(Optional<Set<String>> expected) {
@@ -240,12 +227,12 @@ final class ExpectationComparison {
   }
 
   private void compareAccess(ExampleExpectations then) {
-    then.opensFor().stream()
-        .filter(who -> !run.hasAccess(who))
-        .forEach(who -> addDifference("The case cannot be seen by " + who + "."));
-    then.closedTo().stream()
+    then.access().opensFor().stream()
+        .filter(person -> !run.hasAccess(person))
+        .forEach(person -> addDifference("The case cannot be seen by " + person + "."));
+    then.access().closedTo().stream()
         .filter(run::hasAccess)
-        .forEach(who -> addDifference("The case can be seen by " + who + "."));
+        .forEach(person -> addDifference("The case can be seen by " + person + "."));
   }
 
   /** Records a difference that has no single path. */
@@ -254,14 +241,16 @@ final class ExpectationComparison {
     differences.add(text);
   }
 
-  private Set<String> toDeclare(String who) {
-    return run.visibleTo(who).toDeclare().stream()
+  private Set<String> toDeclare(String person) {
+    return run.visibleTo(person).toDeclare().stream()
         .map(org.candour.domain.pathway.CaseAccessRules.Declaration::id)
         .collect(Collectors.toSet());
   }
 
-  private Set<String> unseen(String who) {
-    return run.visibleTo(who).unseen().stream().map(u -> u.step().id()).collect(Collectors.toSet());
+  private Set<String> unseen(String person) {
+    return run.visibleTo(person).unseen().stream()
+        .map(u -> u.step().id())
+        .collect(Collectors.toSet());
   }
 
   private Set<String> missing() {
@@ -277,12 +266,12 @@ final class ExpectationComparison {
         reply
             .chair()
             .orElseThrow(() -> new InvalidExampleException("No group meets in this example."));
-    Set<String> who = new LinkedHashSet<>(chair.posts());
-    chair.agency().ifPresent(who::add);
+    Set<String> chairs = new LinkedHashSet<>(chair.posts());
+    chair.agency().ifPresent(chairs::add);
     if (chair.state() != Chair.State.SET) {
-      who.add(label(chair.state()));
+      chairs.add(label(chair.state()));
     }
-    return who;
+    return chairs;
   }
 
   private void compareMessage(String text) {
@@ -304,18 +293,20 @@ final class ExpectationComparison {
     }
   }
 
-  private void compareText(List<String> at, String what, String expected, String actual) {
+  private void compareText(List<String> at, String subject, String expected, String actual) {
     if (!expected.equals(actual)) {
       now.put(at, actual);
-      differences.add(what + ": expected “" + expected + "”, but it is “" + actual + "”.");
+      differences.add(subject + ": expected “" + expected + "”, but it is “" + actual + "”.");
     }
   }
 
-  private void compareSet(List<String> at, String what, Set<String> expected, Set<String> actual) {
+  private void compareSet(
+      List<String> at, String subject, Set<String> expected, Set<String> actual) {
     Set<String> wanted = expected.equals(NONE) && actual.isEmpty() ? Set.of() : expected;
     if (!wanted.equals(actual)) {
       now.put(at, actual.isEmpty() ? "none" : List.copyOf(new TreeSet<>(actual)));
-      differences.add(what + ": expected " + list(expected) + ", but it is " + list(actual) + ".");
+      differences.add(
+          subject + ": expected " + list(expected) + ", but it is " + list(actual) + ".");
     }
   }
 

@@ -39,9 +39,9 @@ record NonReviewActionParser(ExampleParseContext readers) {
       Set.of("asked", "given", "refused", "ended", "conflict", "conflict ended", "declared");
 
   private ExampleCommand access(YamlSection section) {
-    Optional<String> what = section.optionalText("access").map(this::access);
+    Optional<String> operation = section.optionalText("access").map(this::access);
     return new ExampleCommand.Access(
-        what.orElse(""),
+        operation.orElse(""),
         section.text("person"),
         readers.time(section, "until", ExampleDateParser::day),
         readers.set(
@@ -86,7 +86,7 @@ record NonReviewActionParser(ExampleParseContext readers) {
   private <T> Map<String, List<T>> each(
       YamlSection section,
       String key,
-      String what,
+      String kind,
       Set<String> ids,
       Function<YamlNode.Text, Optional<T>> parser) {
     Map<String, List<T>> all = section.entries(key, node -> list(section, node, parser));
@@ -94,7 +94,7 @@ record NonReviewActionParser(ExampleParseContext readers) {
       below
           .entries()
           .forEach(
-              (id, entry) -> readers.checkReference(what, new YamlNode.Text(entry.key(), id), ids));
+              (id, entry) -> readers.checkReference(kind, new YamlNode.Text(entry.key(), id), ids));
     }
     return all;
   }

@@ -287,9 +287,9 @@ public final class SetupRepair {
     variant
         .attendees()
         .forEach(
-            who ->
+            personName ->
                 present.putIfAbsent(
-                    who, new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM)));
+                    personName, new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM)));
     return new ExampleCommand.Decide(
         decide.step(),
         decide.option(),

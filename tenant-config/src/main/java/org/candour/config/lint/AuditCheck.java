@@ -28,7 +28,7 @@ final class AuditCheck implements SemanticChecks.Check {
             .forEach(
                 step ->
                     found.add(
-                        clash(
+                        conflict(
                             path,
                             (type.isOfCase() ? "" : "steps.") + step.id(),
                             "for each: urgent concern",
@@ -38,7 +38,7 @@ final class AuditCheck implements SemanticChecks.Check {
       AuditRules audit = type.audit().get();
       if (type.step(audit.returns()).filter(AuditCheck::isCompletedByForms).isEmpty()) {
         found.add(
-            clash(
+            conflict(
                 path,
                 "audit.answered at",
                 "answered at: " + audit.returns(),
@@ -48,7 +48,7 @@ final class AuditCheck implements SemanticChecks.Check {
           && audit.questions().stream()
               .anyMatch(standard -> standard.question().kind() == AuditQuestion.Kind.GRADED)) {
         found.add(
-            clash(
+            conflict(
                 path,
                 "audit.grades",
                 "answered with: grade",
@@ -66,7 +66,7 @@ final class AuditCheck implements SemanticChecks.Check {
         && duty.questions().stream().allMatch(question -> question.rule().isEmpty());
   }
 
-  private static SemanticChecks.Violation clash(
+  private static SemanticChecks.Violation conflict(
       String path, String key, String setting, String with) {
     return new SemanticChecks.Violation(
         List.of(path + "." + key, path), FrameworkError.Kind.NOT_TOGETHER, List.of(setting, with));

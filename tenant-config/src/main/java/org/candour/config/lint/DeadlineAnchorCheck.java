@@ -104,7 +104,7 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
                     step instanceof Step.Decision decision
                         ? decision.escalationPath().map(framework.escalationPaths()::get).stream()
                             .flatMap(path -> path.levels().stream())
-                            .flatMap(rung -> rung.routes().stream())
+                            .flatMap(level -> level.routes().stream())
                             .map(EscalationPath.Route::owner)
                         : Stream.empty()))
         .anyMatch(owner -> owner instanceof Owner.OfBody ofBody && ofBody.body().equals(body));

@@ -1,6 +1,7 @@
 package org.candour.config.lint;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.OnDate;
@@ -39,18 +41,18 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
             review ->
                 review.steps().stream()
                     .flatMap(step -> new Clocks(review).clashes(step))
-                    .map(clash -> found(review, clash)));
+                    .map(conflict -> found(review, conflict)));
   }
 
-  private static Violation found(ReviewType review, Clash clash) {
-    String path = StepTraversal.path(review, clash.step());
+  private static Violation found(ReviewType review, Conflict conflict) {
+    String path = StepTraversal.path(review, conflict.step());
     return new Violation(
         List.of(path + ".limits", path),
         Kind.CLOCKS_CLASH,
-        List.of(clash.step().name(), clash.why()));
+        List.of(conflict.step().name(), conflict.why()));
   }
 
-  private record Clash(Step step, String why) {}
+  private record Conflict(Step step, String why) {}
 
   /** The last day that a chain of time limits allows, and a description of the chain. */
   private record End(LocalDate day, String text) {
@@ -64,7 +66,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
    */
   private record Clocks(ReviewType review) {
 
-    Stream<Clash> clashes(Step step) {
+    Stream<Conflict> clashes(Step step) {
       Map<String, End> own = new HashMap<>();
       Set<String> seen = new HashSet<>(Set.of(step.id()));
       StepTraversal.deadlines(step)
@@ -77,7 +79,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                   .map(before -> ends(before, seen)));
       return Stream.concat(opensTooLate(step, own), chains.flatMap(chain -> cross(own, chain)))
           .distinct()
-          .map(why -> new Clash(step, why));
+          .map(why -> new Conflict(step, why));
     }
 
     private Stream<String> cross(Map<String, End> own, Map<String, End> chained) {
@@ -98,27 +100,20 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
 
     /** Finds windows that open after another of the step's limits has expired. */
     private Stream<String> opensTooLate(Step step, Map<String, End> own) {
-      return step.limits().stream()
-          .map(limit -> limit.shape())
-          .filter(TimeLimitShape.Between.class::isInstance)
-          .map(TimeLimitShape.Between.class::cast)
-          .filter(window -> isRoot(window.anchor()))
-          .flatMap(
-              window ->
-                  own.entrySet().stream()
-                      .filter(
-                          deadline ->
-                              tooLate(
-                                  deadline,
-                                  key(window.anchor()),
-                                  day(window.window().opens(), MONDAY)))
-                      .map(
-                          deadline ->
-                              window.window().displayText()
-                                  + " from “"
-                                  + window.anchor().name()
-                                  + "” only opens after "
-                                  + deadline.getValue().text()));
+      List<String> conflicts = new ArrayList<>();
+      for (TimeLimit limit : step.limits()) {
+        if (limit.shape() instanceof TimeLimitShape.Between between && isRoot(between.anchor())) {
+          LocalDate opens = day(between.window().opens(), MONDAY);
+          String window =
+              between.window().displayText() + " from “" + between.anchor().name() + "”";
+          for (Map.Entry<String, End> deadline : own.entrySet()) {
+            if (tooLate(deadline, key(between.anchor()), opens)) {
+              conflicts.add(window + " only opens after " + deadline.getValue().text());
+            }
+          }
+        }
+      }
+      return conflicts.stream();
     }
 
     /**

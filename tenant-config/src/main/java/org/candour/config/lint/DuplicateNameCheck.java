@@ -23,7 +23,7 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
         Stream.concat(duplicates(facts(framework)), duplicates(reviews(framework))));
   }
 
-  private record Named(String name, String part, String id, String what) {}
+  private record Named(String name, String part, String id, String kind) {}
 
   private static Stream<Violation> duplicates(Stream<Named> all) {
     Map<String, Named> first = new HashMap<>();
@@ -44,7 +44,7 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
   }
 
   private static String describe(Named named) {
-    return named.what() + " “" + named.id() + "”";
+    return named.kind() + " “" + named.id() + "”";
   }
 
   private static Stream<Named> bodies(Framework framework) {

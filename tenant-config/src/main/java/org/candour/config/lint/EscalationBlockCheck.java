@@ -1,5 +1,6 @@
 package org.candour.config.lint;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,34 +32,26 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
       Framework framework, EscalationPath escalationPath, int number) {
     EscalationPath.Block block = escalationPath.blocks().get(number);
     String path = "ladders." + escalationPath.id() + ".blocks";
-    Stream<Violation> steps =
-        block.moves().stream()
-            .flatMap(
-                matcher ->
-                    Stream.concat(
-                        reviewsUsing(framework, escalationPath)
-                                .noneMatch(review -> StepTraversal.has(review, matcher))
-                            ? Stream.of(
-                                found(
-                                    path,
-                                    number,
-                                    "steps",
-                                    Kind.DANGLING,
-                                    danglingStepArguments(matcher)))
-                            : Stream.empty(),
-                        reviewsUsing(framework, escalationPath)
-                                .flatMap(review -> review.step(matcher.step()).stream())
-                                .anyMatch(step -> escalatesTo(step, escalationPath))
-                            ? Stream.of(
-                                found(
-                                    path,
-                                    number,
-                                    "steps",
-                                    Kind.NOT_TOGETHER,
-                                    List.of(
-                                        "blocks: " + matcher.step(),
-                                        "if they disagree: " + escalationPath.id())))
-                            : Stream.empty()));
+    List<Violation> steps = new ArrayList<>();
+    for (StepMatcher matcher : block.moves()) {
+      if (reviewsUsing(framework, escalationPath)
+          .noneMatch(review -> StepTraversal.has(review, matcher))) {
+        steps.add(found(path, number, "steps", Kind.DANGLING, danglingStepArguments(matcher)));
+      }
+      boolean blocksItself =
+          reviewsUsing(framework, escalationPath)
+              .flatMap(review -> review.step(matcher.step()).stream())
+              .anyMatch(step -> escalatesTo(step, escalationPath));
+      if (blocksItself) {
+        steps.add(
+            found(
+                path,
+                number,
+                "steps",
+                Kind.NOT_TOGETHER,
+                List.of("blocks: " + matcher.step(), "if they disagree: " + escalationPath.id())));
+      }
+    }
     Stream<Violation> unknownOpeners =
         block.openedBy().stream()
             .filter(by -> !isOnAnyLevel(escalationPath, by.code()))
@@ -70,7 +63,7 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
                         "opened by",
                         Kind.DANGLING,
                         List.of("stage of this escalation route for", by.name())));
-    return Stream.concat(steps, unknownOpeners);
+    return Stream.concat(steps.stream(), unknownOpeners);
   }
 
   private static List<String> danglingStepArguments(StepMatcher matcher) {
@@ -93,7 +86,7 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
 
   private static boolean isOnAnyLevel(EscalationPath path, String code) {
     return path.levels().stream()
-        .flatMap(rung -> rung.routes().stream())
+        .flatMap(level -> level.routes().stream())
         .anyMatch(route -> route.owner().code().equals(code));
   }
 

@@ -51,14 +51,14 @@ final class EscalationLevelsCheck implements SemanticChecks.Check {
                     "“" + ownerNames(path.levels().get(i)) + "”"));
   }
 
-  private static String ownerNames(EscalationPath.EscalationLevel rung) {
-    return rung.routes().stream().map(r -> r.owner().name()).collect(Collectors.joining(" or "));
+  private static String ownerNames(EscalationPath.EscalationLevel level) {
+    return level.routes().stream().map(r -> r.owner().name()).collect(Collectors.joining(" or "));
   }
 
   private static Violation found(
-      EscalationPath escalationPath, String rung, Kind kind, String why) {
+      EscalationPath escalationPath, String level, Kind kind, String why) {
     String path = "ladders." + escalationPath.id();
     return new Violation(
-        List.of(path + ".rungs" + rung, path), kind, List.of(escalationPath.name(), why));
+        List.of(path + ".rungs" + level, path), kind, List.of(escalationPath.name(), why));
   }
 }

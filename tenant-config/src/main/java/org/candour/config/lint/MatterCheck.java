@@ -47,7 +47,7 @@ final class MatterCheck implements SemanticChecks.Check {
       String other = prefixes.putIfAbsent(matter.prefix(), "“" + type.name() + "”");
       if (other != null) {
         found.add(
-            clash(
+            conflict(
                 type,
                 "reference prefix",
                 matter.prefix(),
@@ -55,14 +55,15 @@ final class MatterCheck implements SemanticChecks.Check {
       }
       matter.columns().stream()
           .filter(id -> question(type, id).isEmpty())
-          .forEach(id -> found.add(clash(type, "columns", id, "a type that has no such question")));
+          .forEach(
+              id -> found.add(conflict(type, "columns", id, "a type that has no such question")));
       matter.score().stream()
           .filter(
               id -> question(type, id).filter(field -> field.kind() == FieldKind.CHOICE).isEmpty())
           .forEach(
               id ->
                   found.add(
-                      clash(
+                      conflict(
                           type,
                           "score",
                           id,
@@ -73,14 +74,14 @@ final class MatterCheck implements SemanticChecks.Check {
           .forEach(
               id ->
                   found.add(
-                      clash(type, "next agenda", id, "a decision that is not made by a group")));
+                      conflict(type, "next agenda", id, "a decision that is not made by a group")));
       found.addAll(scrutiny(type));
       type.referral()
           .facts()
           .forEach(
               id ->
                   found.add(
-                      clash(type, "referral.facts", id, "a matter, which has no case details")));
+                      conflict(type, "referral.facts", id, "a matter, which has no case details")));
     }
     for (RecurringDuty duty : framework.duties().values()) {
       duty.opens()
@@ -116,7 +117,7 @@ final class MatterCheck implements SemanticChecks.Check {
         .ifPresent(
             step ->
                 found.add(
-                    clash(
+                    conflict(
                         type,
                         "scrutiny audit",
                         step.id(),
@@ -130,7 +131,7 @@ final class MatterCheck implements SemanticChecks.Check {
         .forEach(
             ask ->
                 found.add(
-                    clash(
+                    conflict(
                         type,
                         "scrutiny audit",
                         ask.field().id(),
@@ -140,7 +141,7 @@ final class MatterCheck implements SemanticChecks.Check {
             .anyMatch(
                 ask -> ask.rule().isPresent() && !ask.field().id().equals(MatterType.TITLE))) {
       found.add(
-          clash(
+          conflict(
               type,
               "referral",
               "asks",
@@ -153,7 +154,7 @@ final class MatterCheck implements SemanticChecks.Check {
     return type.questions().filter(field -> field.id().equals(id)).findFirst();
   }
 
-  private static SemanticChecks.Violation clash(
+  private static SemanticChecks.Violation conflict(
       ReviewType type, String key, String value, String with) {
     String path = "reviews." + type.id();
     return new SemanticChecks.Violation(

@@ -51,7 +51,7 @@ final class PaperEntriesCheck implements SemanticChecks.Check {
     return part.kind() == FieldKind.DAY || part.kind() == FieldKind.MOMENT;
   }
 
-  private static Violation found(String path, String what, String id) {
-    return new Violation(List.of(path), Kind.DANGLING, List.of(what, id));
+  private static Violation found(String path, String kind, String id) {
+    return new Violation(List.of(path), Kind.DANGLING, List.of(kind, id));
   }
 }

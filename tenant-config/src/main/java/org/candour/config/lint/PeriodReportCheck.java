@@ -90,9 +90,9 @@ final class PeriodReportCheck implements SemanticChecks.Check {
         .anyMatch(field -> field.id().equals(question) && field.kind() == FieldKind.CHOICE);
   }
 
-  private static boolean overlaps(Coverage one, Coverage other) {
-    return !Collections.disjoint(one.types(), other.types())
-        && (!one.types().equals(other.types()) || one.yearBegins() != other.yearBegins());
+  private static boolean overlaps(Coverage first, Coverage other) {
+    return !Collections.disjoint(first.types(), other.types())
+        && (!first.types().equals(other.types()) || first.yearBegins() != other.yearBegins());
   }
 
   private static SemanticChecks.Violation subtractable(
@@ -107,8 +107,8 @@ final class PeriodReportCheck implements SemanticChecks.Check {
                 + "”, because the difference could reveal one person"));
   }
 
-  private static SemanticChecks.Violation unknown(String path, String what, String id) {
+  private static SemanticChecks.Violation unknown(String path, String kind, String id) {
     return new SemanticChecks.Violation(
-        List.of(path), FrameworkError.Kind.DANGLING, List.of(what, id));
+        List.of(path), FrameworkError.Kind.DANGLING, List.of(kind, id));
   }
 }

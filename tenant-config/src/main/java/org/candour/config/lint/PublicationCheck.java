@@ -56,8 +56,8 @@ final class PublicationCheck implements SemanticChecks.Check {
         .stream().map(DecisionOption::id);
   }
 
-  private static SemanticChecks.Violation unknown(String path, String what, String id) {
+  private static SemanticChecks.Violation unknown(String path, String kind, String id) {
     return new SemanticChecks.Violation(
-        List.of(path), FrameworkError.Kind.DANGLING, List.of(what, id));
+        List.of(path), FrameworkError.Kind.DANGLING, List.of(kind, id));
   }
 }

@@ -80,10 +80,10 @@ final class ReportCheck implements SemanticChecks.Check {
   }
 
   private static List<Violation> unknown(
-      List<String> ids, Predicate<String> exists, String path, String what) {
+      List<String> ids, Predicate<String> exists, String path, String kind) {
     return ids.stream()
         .filter(exists.negate())
-        .map(id -> new Violation(List.of(path), Kind.DANGLING, List.of(what, id)))
+        .map(id -> new Violation(List.of(path), Kind.DANGLING, List.of(kind, id)))
         .toList();
   }
 }

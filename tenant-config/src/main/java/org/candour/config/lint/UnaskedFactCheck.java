@@ -118,7 +118,7 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
   private static Stream<String> factsRead(EscalationPath escalationPath) {
     return Stream.concat(
             escalationPath.levels().stream()
-                .flatMap(rung -> rung.routes().stream())
+                .flatMap(level -> level.routes().stream())
                 .flatMap(route -> route.onlyWhen().stream()),
             escalationPath.blocks().stream().flatMap(block -> block.unless().stream()))
         .flatMap(Criterion::factIds);

@@ -42,13 +42,13 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
         review.isOfCase() && step.owner() instanceof Owner.EachInvolvedAgency
             ? Optional.of("agencies are involved in a review, not in the case as a whole")
             : Optional.empty();
-    Stream<String> who =
+    Stream<String> ownerProblems =
         each
             .or(() -> unfillableReason(framework, step.owner()))
             .or(() -> votes(framework, step))
             .stream();
     return Stream.concat(
-        who.map(why -> found(path + ".who", path, why)),
+        ownerProblems.map(why -> found(path + ".who", path, why)),
         StepTraversal.limits(
             step,
             (number, limit) ->

@@ -25,19 +25,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
     return Stream.of(
             framework.pathways().stream().flatMap(review -> of(checker, review)),
             framework.bodies().values().stream()
-                .flatMap(
-                    constitution ->
-                        constitution.body().seats().stream()
-                            .flatMap(
-                                seat ->
-                                    checkCondition(
-                                        checker,
-                                        seat.onlyWhen(),
-                                        "bodies."
-                                            + constitution.body().id()
-                                            + ".seats."
-                                            + seat.id(),
-                                        "the membership of “" + seat.name() + "”"))),
+                .flatMap(constitution -> seats(checker, constitution)),
             framework.bodies().values().stream()
                 .flatMap(constitution -> casting(checker, constitution)),
             framework.escalationPaths().values().stream().flatMap(path -> of(checker, path)))
@@ -125,7 +113,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
               Kind.UNREACHABLE,
               List.of(step.name(), "no case meets its conditions")));
     }
-    Stream<Violation> asks =
+    Stream<Violation> questions =
         step.questions().stream()
             .filter(
                 question ->
@@ -140,7 +128,10 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                         path,
                         "“" + question.field().label() + "” is never asked"));
     Stream<Violation> parts =
-        Stream.of(asks, limits(checker, review, step, whole), reasons(checker, step, path, whole))
+        Stream.of(
+                questions,
+                limits(checker, review, step, whole),
+                reasons(checker, step, path, whole))
             .flatMap(found -> found);
     return step instanceof Step.Decision decision
         ? Stream.of(
@@ -232,14 +223,26 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Violation> checkCondition(
-      SatisfiabilityChecker checker, Optional<Criterion> when, String path, String what) {
+      SatisfiabilityChecker checker, Optional<Criterion> when, String path, String subject) {
     return when
         .filter(c -> !checker.isSatisfiable(c))
-        .map(c -> found(path + ".when", path, what + " never applies"))
+        .map(c -> found(path + ".when", path, subject + " never applies"))
         .stream();
   }
 
   private static Violation found(String path, String above, String why) {
     return new Violation(List.of(path, above), Kind.NEVER_HOLDS, List.of(why));
+  }
+
+  private static Stream<Violation> seats(SatisfiabilityChecker checker, Constitution constitution) {
+    String path = "bodies." + constitution.body().id() + ".seats.";
+    return constitution.body().seats().stream()
+        .flatMap(
+            seat ->
+                checkCondition(
+                    checker,
+                    seat.onlyWhen(),
+                    path + seat.id(),
+                    "the membership of “" + seat.name() + "”"));
   }
 }

@@ -74,16 +74,16 @@ public final class CriterionParser {
   private Criterion criterion(YamlNode node) {
     return node instanceof YamlNode.Items items
         ? new Criterion.All(items.items().stream().map(this::criterion).toList())
-        : YamlSection.read(
-            node,
-            context.frameworkErrors(),
-            section ->
-                section.peek("step") && !section.peek("fact")
-                    ? presumed(section, stepOutcome(section))
-                    : section.peek("figure")
-                        ? new FigureConditionParser(context, COMPARISONS)
-                            .parse(section, steps.isPresent())
-                        : parseInline(section));
+        : YamlSection.read(node, context.frameworkErrors(), this::condition);
+  }
+
+  private Criterion condition(YamlSection section) {
+    if (section.peek("step") && !section.peek("fact")) {
+      return presumed(section, stepOutcome(section));
+    }
+    return section.peek("figure")
+        ? new FigureConditionParser(context, COMPARISONS).parse(section, steps.isPresent())
+        : parseInline(section);
   }
 
   /** Parses a criterion whose keys are directly in the section. */
@@ -181,7 +181,7 @@ public final class CriterionParser {
         within.matches()
             ? ChronoUnit.valueOf(within.group(2).toUpperCase(Locale.ROOT) + "S")
             : ChronoUnit.DAYS;
-    String asks =
+    String question =
         "“"
             + first.map(Field::label).orElse("")
             + "” is no more than "
@@ -194,7 +194,7 @@ public final class CriterionParser {
         count,
         unit,
         second.map(Field::id).orElse(""),
-        section.optionalText("words").map(YamlNode.Text::text).orElse(asks));
+        section.optionalText("words").map(YamlNode.Text::text).orElse(question));
   }
 
   private Criterion ofFact(YamlSection section) {

@@ -26,7 +26,7 @@ public final class EscalationPathParser {
         section.id(),
         section.text("name"),
         rule,
-        section.items("rungs").stream().map(this::rung).toList(),
+        section.items("rungs").stream().map(this::level).toList(),
         section.items("blocks").stream().map(node -> block(node, rule)).toList());
   }
 
@@ -49,7 +49,7 @@ public final class EscalationPathParser {
         new CriterionParser(context).parseOptional(section, "unless"));
   }
 
-  private EscalationPath.EscalationLevel rung(YamlNode node) {
+  private EscalationPath.EscalationLevel level(YamlNode node) {
     return YamlSection.read(
         node,
         context.frameworkErrors(),
@@ -58,27 +58,28 @@ public final class EscalationPathParser {
                 routes(s), timeAllowed(s), context.rules().optionalRule(s)));
   }
 
-  private Optional<Limit> timeAllowed(YamlSection rung) {
-    if (!rung.has("within")
-        && (rung.has("including the day") || rung.has("closed office days count"))) {
-      rung.reportError(Kind.MISSING, "within");
+  private Optional<Limit> timeAllowed(YamlSection level) {
+    if (!level.has("within")
+        && (level.has("including the day") || level.has("closed office days count"))) {
+      level.reportError(Kind.MISSING, "within");
     }
-    return rung.optionalText("within")
+    return level
+        .optionalText("within")
         .map(new TimeAmountParser(context)::amount)
-        .map(amount -> TimeLimitParser.withCountedDays(rung, amount));
+        .map(amount -> TimeLimitParser.withCountedDays(level, amount));
   }
 
   /** Parses a level's owner, or its alternative owners by kind of case. */
-  private List<EscalationPath.Route> routes(YamlSection rung) {
-    if (!rung.has(ONE_OF)) {
-      return List.of(route(rung));
+  private List<EscalationPath.Route> routes(YamlSection level) {
+    if (!level.has(ONE_OF)) {
+      return List.of(route(level));
     }
     List<EscalationPath.Route> routes =
-        rung.items(ONE_OF).stream()
+        level.items(ONE_OF).stream()
             .map(node -> YamlSection.read(node, context.frameworkErrors(), this::route))
             .toList();
     if (routes.isEmpty()) {
-      rung.reportError(Kind.NO_PARTS, ONE_OF);
+      level.reportError(Kind.NO_PARTS, ONE_OF);
     }
     return routes;
   }
@@ -86,6 +87,6 @@ public final class EscalationPathParser {
   private EscalationPath.Route route(YamlSection section) {
     return new EscalationPath.Route(
         new CriterionParser(context).parseOptional(section, "when"),
-        new OwnerParser(context).who(section));
+        new OwnerParser(context).responsible(section));
   }
 }

@@ -40,7 +40,7 @@ final class OwnerParser {
   }
 
   /** Parses a step's owner. A missing owner has its own kind of error. */
-  Owner who(YamlSection section) {
+  Owner responsible(YamlSection section) {
     Optional<YamlNode> node = section.node("who");
     if (node.isEmpty()) {
       section.reportMissingKey("who", Kind.OWNER_NOT_SAID);
@@ -52,22 +52,23 @@ final class OwnerParser {
     return section.texts(key).stream().map(this::owner).toList();
   }
 
-  Owner owner(YamlNode.Text who) {
-    String id = who.text();
+  Owner owner(YamlNode.Text reference) {
+    String id = reference.text();
     if (id.equals(EACH_INVOLVED)) {
       return new Owner.EachInvolvedAgency("each involved agency");
     }
     if (id.startsWith(EVERY)) {
-      return every(new YamlNode.Text(who.location(), id.substring(EVERY.length())));
+      return every(new YamlNode.Text(reference.location(), id.substring(EVERY.length())));
     }
     if (id.startsWith(CHAIR_OF)) {
       String body =
           names.check(
-              SymbolKind.BODY, new YamlNode.Text(who.location(), id.substring(CHAIR_OF.length())));
+              SymbolKind.BODY,
+              new YamlNode.Text(reference.location(), id.substring(CHAIR_OF.length())));
       return new Owner.ChairOf(
           body, "the chair of the " + names.displayName(SymbolKind.BODY, body));
     }
-    return names.owner(who).map(kind -> owner(kind, id)).orElse(new Owner.Outside(id));
+    return names.owner(reference).map(kind -> owner(kind, id)).orElse(new Owner.Outside(id));
   }
 
   private Owner every(YamlNode.Text which) {
@@ -94,13 +95,13 @@ final class OwnerParser {
    * Parses a recipient: an id, a body's chair, or free text for a party with no id. Warns if the
    * free text is the name of an item that has an id.
    */
-  Owner recipient(YamlNode.Text who) {
-    String id = who.text();
+  Owner recipient(YamlNode.Text reference) {
+    String id = reference.text();
     if (id.startsWith(CHAIR_OF) && names.has(SymbolKind.BODY, id.substring(CHAIR_OF.length()))) {
-      return owner(who);
+      return owner(reference);
     }
     if (!id.contains(" ")) {
-      return names.owner(who).map(kind -> owner(kind, id)).orElse(new Owner.Outside(id));
+      return names.owner(reference).map(kind -> owner(kind, id)).orElse(new Owner.Outside(id));
     }
     if (INVOLVED.contains(id)) {
       return new Owner.EachInvolvedAgency(id);
@@ -111,7 +112,9 @@ final class OwnerParser {
     if (id.equals("every agency")) {
       return new Owner.EveryAgency(Optional.empty(), id);
     }
-    names.findIdByName(id).ifPresent(matchingId -> names.warnNameInsteadOfId(who, matchingId));
+    names
+        .findIdByName(id)
+        .ifPresent(matchingId -> names.warnNameInsteadOfId(reference, matchingId));
     return new Owner.Outside(id);
   }
 }

@@ -53,7 +53,7 @@ public final class PaperParser {
 
   private Paper.Access access(YamlSection section) {
     return new Paper.Access(
-        new OwnerParser(context).who(section),
+        new OwnerParser(context).responsible(section),
         step(section, "after"),
         step(section, "until"),
         step(section, "once"));

@@ -25,10 +25,10 @@ public final class RemindersParser {
 
   /** Parses {@code reminders}; empty if the key is absent. */
   public Optional<ReminderSchedule> reminders(YamlSection section) {
-    return section.subsection("reminders", this::ladder);
+    return section.subsection("reminders", this::schedule);
   }
 
-  private ReminderSchedule ladder(YamlSection section) {
+  private ReminderSchedule schedule(YamlSection section) {
     Rule rule = context.rules().of(section);
     section.required(RUNGS);
     List<Reminder> all =

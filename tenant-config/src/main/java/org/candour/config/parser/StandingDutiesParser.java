@@ -40,7 +40,7 @@ public final class StandingDutiesParser {
             section.id(),
             section.text("duty"),
             context.rules().of(section),
-            new OwnerParser(context).who(section),
+            new OwnerParser(context).responsible(section),
             section.texts("tells").stream()
                 .map(new OwnerParser(context)::recipient)
                 .map(Owner::name)

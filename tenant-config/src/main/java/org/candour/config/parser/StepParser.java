@@ -130,13 +130,21 @@ final class StepParser {
     if (booking.isEmpty() && minutes.isEmpty() && papers.isEmpty()) {
       return Optional.empty();
     }
-    String key = booking.isPresent() ? BY_BOOKING : minutes.isPresent() ? BY_MINUTES : BY_PAPERS;
-    (key.equals(BY_PAPERS)
+    String key = BY_PAPERS;
+    if (booking.isPresent()) {
+      key = BY_BOOKING;
+    } else if (minutes.isPresent()) {
+      key = BY_MINUTES;
+    }
+    List<String> excluded =
+        key.equals(BY_PAPERS)
             ? List.of("answers")
-            : List.of("answers", "asks", "must contain", BY_PAPERS, BY_MINUTES))
-        .stream()
-            .filter(other -> !other.equals(key) && section.peek(other))
-            .forEach(other -> section.reportError(Kind.NOT_TOGETHER, key, other));
+            : List.of("answers", "asks", "must contain", BY_PAPERS, BY_MINUTES);
+    for (String other : excluded) {
+      if (!other.equals(key) && section.peek(other)) {
+        section.reportError(Kind.NOT_TOGETHER, key, other);
+      }
+    }
     if (owner instanceof Owner.ByAgency) {
       section.reportError(Kind.NOT_TOGETHER, key, "who: " + owner.name());
     }
@@ -256,7 +264,7 @@ final class StepParser {
         common.owner(),
         common.questions(),
         List.copyOf(options.values()),
-        ladder(section),
+        escalationPath(section),
         section.flag("recommends", false),
         section.optionalText("business").map(YamlNode.Text::text),
         businessWhen(section),
@@ -272,7 +280,7 @@ final class StepParser {
   }
 
   /** Parses the escalation path. The key is required, even if its value is "not set". */
-  private Optional<String> ladder(YamlSection section) {
+  private Optional<String> escalationPath(YamlSection section) {
     return section
         .required("if they disagree")
         .flatMap(section::text)
@@ -378,7 +386,7 @@ final class StepParser {
         rule,
         new GuardParser(context, steps).guard(section, neededUntil),
         new TimeLimitParser(context, steps).limits(section, rule),
-        new OwnerParser(context).who(section),
+        new OwnerParser(context).responsible(section),
         questions(section, rule, options));
   }
 

@@ -147,20 +147,20 @@ public final class SymbolTable {
   }
 
   /** Reports an unresolved reference, with suggestions. */
-  public void reportUnresolved(String what, YamlNode.Text id, Set<String> known) {
+  public void reportUnresolved(String kindName, YamlNode.Text id, Set<String> known) {
     if (errors.isFull()) {
-      errors.add(id.location(), Kind.DANGLING, what, id.text());
+      errors.add(id.location(), Kind.DANGLING, kindName, id.text());
       return;
     }
     String near = errors.nearest(id.text(), known);
     String other =
         Arrays.stream(SymbolKind.values())
-            .filter(kind -> !kind.word().equals(what) && has(kind, id.text()))
+            .filter(kind -> !kind.word().equals(kindName) && has(kind, id.text()))
             .map(SymbolTable::withArticle)
             .findFirst()
             .orElse("");
     String all = known.size() > MAX_CANDIDATES ? "" : String.join(", ", new TreeSet<>(known));
-    errors.add(id.location(), Kind.DANGLING, what, id.text(), near, other, all);
+    errors.add(id.location(), Kind.DANGLING, kindName, id.text(), near, other, all);
   }
 
   /** Returns the display name of each id of a kind. */

@@ -18,6 +18,7 @@ import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.vote.CastingVote;
 import org.candour.domain.quorum.vote.Voting;
 import org.candour.domain.quorum.vote.VotingNotSet;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -86,15 +87,14 @@ final class BodyChapterBuilder {
             .sorted()
             .map(m -> m.getDisplayName(TextStyle.FULL, Locale.UK))
             .toList();
+    String schedule = months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months);
     clauses
         .forKey("agenda." + item.id())
         .addStatement(
             item.rule(),
             "Standing agenda items",
             item.displayText()
-                + (!item.lists().isEmpty()
-                    ? ", when there is a review to list"
-                    : months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months)));
+                + (item.lists().isEmpty() ? schedule : ", when there is a review to list"));
     for (AgendaItem.Listing listing : item.lists()) {
       clauses
           .forKey("agenda." + item.id() + ".lists")
@@ -163,7 +163,7 @@ final class BodyChapterBuilder {
   }
 
   private static String seats(int count) {
-    return count == 1 ? "one membership position" : count + " membership positions";
+    return Plural.choose(count, "one membership position", count + " membership positions");
   }
 
   private void seat(Seat seat) {
@@ -228,13 +228,14 @@ final class BodyChapterBuilder {
 
   /** Describes a quorum. A compound quorum becomes a list. */
   private static RuleDescription describeRequirements(Quorum quorum) {
-    String who =
+    String whoCounts =
         " Only members and their deputies count, and each person counts once."
             + FrameworkDisplayNames.online(quorum);
     return quorum.parts().isEmpty()
-        ? RuleDescription.of(quorum.displayText() + who)
+        ? RuleDescription.of(quorum.displayText() + whoCounts)
         : new RuleDescription(
-            "All of these must be met." + who, parts(quorum).map(RuleDescription::of).toList());
+            "All of these must be met." + whoCounts,
+            parts(quorum).map(RuleDescription::of).toList());
   }
 
   private static Stream<String> parts(Quorum quorum) {

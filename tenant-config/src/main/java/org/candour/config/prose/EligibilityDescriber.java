@@ -12,10 +12,10 @@ import org.candour.domain.rule.Sentence;
 /**
  * Describes the conditions of an appointment.
  *
- * @param what the position, as a phrase such as "to the post of Reviewer"
+ * @param subject the position, as a phrase such as "to the post of Reviewer"
  */
 record EligibilityDescriber(
-    FrameworkDisplayNames displayNames, Eligibility eligibility, String what) {
+    FrameworkDisplayNames displayNames, Eligibility eligibility, String subject) {
   private static final String TOPIC = "Eligibility";
 
   /** Adds each condition under its own rule, falling back to the rule of the post, seat or body. */
@@ -52,13 +52,13 @@ record EligibilityDescriber(
   private RuleDescription excluded(Exclusion exclusion) {
     return exclusion
         .describe(displayNames.declared())
-        .after("No one can be appointed " + what + " where");
+        .after("No one can be appointed " + subject + " where");
   }
 
   private RuleDescription appointedBy() {
     return RuleDescription.of(
         "Appointments "
-            + what
+            + subject
             + " are made by the "
             + Sentence.or(eligibility.by().stream().map(displayNames.register()::postName).toList())
             + ".");
@@ -70,6 +70,7 @@ record EligibilityDescriber(
             .map(id -> RuleDescription.of(displayNames.declared().nameOf(id)))
             .toList();
     return new RuleDescription(
-        "Before a person is appointed " + what + ", these questions must be answered:", questions);
+        "Before a person is appointed " + subject + ", these questions must be answered:",
+        questions);
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -31,27 +32,28 @@ record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
 
   /** Returns the sentence that introduces the list of levels. */
   static String introduction(EscalationPath path) {
-    return path.levels().size() == 1
-        ? "The disagreement is resolved by:"
-        : "The disagreement goes through each stage that applies to the case, in this"
-            + " order, until it is resolved:";
+    return Plural.choose(
+        path.levels().size(),
+        "The disagreement is resolved by:",
+        "The disagreement goes through each stage that applies to the case, in this"
+            + " order, until it is resolved:");
   }
 
   static List<RuleDescription> levels(FrameworkDisplayNames displayNames, EscalationPath path) {
-    List<RuleDescription> rungs = new ArrayList<>();
-    path.levels().forEach(rung -> rungs.add(rung(displayNames, rung)));
+    List<RuleDescription> levels = new ArrayList<>();
+    path.levels().forEach(level -> levels.add(level(displayNames, level)));
     if (path.levels().stream()
-        .flatMap(rung -> rung.routes().stream())
+        .flatMap(level -> level.routes().stream())
         .allMatch(route -> route.onlyWhen().isPresent())) {
-      rungs.add(RuleDescription.of("in any other case, this is not set in the policy"));
+      levels.add(RuleDescription.of("in any other case, this is not set in the policy"));
     }
-    return rungs;
+    return levels;
   }
 
-  private static RuleDescription rung(
-      FrameworkDisplayNames displayNames, EscalationPath.EscalationLevel rung) {
+  private static RuleDescription level(
+      FrameworkDisplayNames displayNames, EscalationPath.EscalationLevel level) {
     List<RuleDescription> routes =
-        rung.routes().stream()
+        level.routes().stream()
             .map(
                 route ->
                     new ConditionDescriber(displayNames, route.onlyWhen())
@@ -71,47 +73,49 @@ record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
 
   private static void within(EscalationPath path, ClauseCollector clauses) {
     for (int i = 0; i < path.levels().size(); i++) {
-      EscalationPath.EscalationLevel rung = path.levels().get(i);
-      String who = Sentence.or(rung.routes().stream().map(r -> r.owner().displayText()).toList());
-      Rule rule = rung.rule().orElse(path.rule());
-      rung.within()
+      EscalationPath.EscalationLevel level = path.levels().get(i);
+      String owners =
+          Sentence.or(level.routes().stream().map(r -> r.owner().displayText()).toList());
+      Rule rule = level.rule().orElse(path.rule());
+      level
+          .within()
           .ifPresent(
               limit ->
                   clauses.addStatement(
                       rule,
                       path.name(),
                       "Once it is escalated to "
-                          + who
+                          + owners
                           + ", they have "
                           + limit.displayText()
                           + "."));
-      if (rung.within().isEmpty() && rung.rule().isPresent()) {
-        clauses.addStatement(rule, path.name(), "It is escalated to " + who + ".");
+      if (level.within().isEmpty() && level.rule().isPresent()) {
+        clauses.addStatement(rule, path.name(), "It is escalated to " + owners + ".");
       }
     }
   }
 
   private void block(EscalationPath path, EscalationPath.Block block, ClauseCollector clauses) {
-    List<RuleDescription> what = new ArrayList<>();
+    List<RuleDescription> blocked = new ArrayList<>();
     block.moves().stream()
         .map(displayNames::stepOutcome)
         .map(RuleDescription::of)
-        .forEach(what::add);
+        .forEach(blocked::add);
     block.reviews().stream()
         .sorted()
         .map(id -> RuleDescription.of("starting this type of review: " + displayNames.review(id)))
-        .forEach(what::add);
+        .forEach(blocked::add);
     clauses.addStatement(
         block.rule(),
         "While it is unresolved",
         "While “" + path.name() + "” is unresolved, these are not allowed:",
-        what);
+        blocked);
     if (!block.openedBy().isEmpty()) {
-      List<String> who = block.openedBy().stream().map(Owner::displayText).toList();
+      List<String> owners = block.openedBy().stream().map(Owner::displayText).toList();
       clauses.addStatement(
           block.rule(),
           "While it is unresolved",
-          "They can only go ahead once it is resolved by " + Sentence.or(who) + ".");
+          "They can only go ahead once it is resolved by " + Sentence.or(owners) + ".");
     }
     block
         .unless()

@@ -6,6 +6,7 @@ import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -75,13 +76,16 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
   }
 
   /** Adds the reminder schedule, if the policy sets one. */
-  static void reminders(String who, ReminderSchedule schedule, ClauseCollector clauses) {
+  static void reminders(String subject, ReminderSchedule schedule, ClauseCollector clauses) {
     schedule
         .rule()
         .ifPresent(
             rule ->
                 clauses.addStatement(
-                    rule, "Reminders", who + " is reminded by email:", schedule.descriptions()));
+                    rule,
+                    "Reminders",
+                    subject + " is reminded by email:",
+                    schedule.descriptions()));
   }
 
   PolicyChapter papers() {
@@ -98,27 +102,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
   PolicyChapter access() {
     ClauseCollector clauses = new ClauseCollector(displayNames, "access");
     CaseAccessRules access = displayNames.framework().access();
-    access
-        .rule()
-        .ifPresent(
-            rule -> {
-              if (!access.answeredBy().isEmpty()) {
-                clauses.addStatement(
-                    rule,
-                    "Requests for access to a case",
-                    "Requests are decided by the business unit or "
-                        + Sentence.or(access.answeredBy().stream().map(Owner::displayText).toList())
-                        + ".");
-              }
-              access
-                  .atMost()
-                  .ifPresent(
-                      maximum ->
-                          clauses.addStatement(
-                              rule,
-                              "Requests for access to a case",
-                              "Access is granted for " + maximum.displayText() + " at most."));
-            });
+    access.rule().ifPresent(rule -> accessRequests(clauses, access, rule));
     access
         .declarations()
         .forEach(
@@ -196,5 +180,20 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
     return Optional.ofNullable(displayNames.framework().reviews().get(paper.review()))
         .map(type -> Paper.sourceName(id, type))
         .orElse(id);
+  }
+
+  private static void accessRequests(ClauseCollector clauses, CaseAccessRules access, Rule rule) {
+    String topic = "Requests for access to a case";
+    if (!access.answeredBy().isEmpty()) {
+      String deciders = Sentence.or(access.answeredBy().stream().map(Owner::displayText).toList());
+      clauses.addStatement(
+          rule, topic, "Requests are decided by the business unit or " + deciders + ".");
+    }
+    access
+        .atMost()
+        .ifPresent(
+            maximum ->
+                clauses.addStatement(
+                    rule, topic, "Access is granted for " + maximum.displayText() + " at most."));
   }
 }

@@ -29,7 +29,8 @@ record PostChapterBuilder(FrameworkDisplayNames displayNames) {
                     || post.inEvery()
                     || post.agency().isPresent()
                     || eligible.all().findAny().isEmpty())
-        .ifPresent(otherRule -> clauses.addStatement(otherRule, "Eligibility", who(post)));
+        .ifPresent(
+            otherRule -> clauses.addStatement(otherRule, "Eligibility", describeHolders(post)));
   }
 
   static EligibilityDescriber eligible(FrameworkDisplayNames displayNames, Post post) {
@@ -37,7 +38,7 @@ record PostChapterBuilder(FrameworkDisplayNames displayNames) {
         displayNames, post.eligibility(), "to the role of " + post.name());
   }
 
-  private String who(Post post) {
+  private String describeHolders(Post post) {
     if (post.perReview()) {
       return "The " + post.name() + " is appointed to one review at a time, and needs no agency.";
     }

@@ -65,12 +65,12 @@ record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
       ClauseCollector clauses,
       RetentionPeriod retentionPeriod,
       String topic,
-      String what,
+      String subject,
       String from) {
     clauses.addStatement(
         retentionPeriod.rule(),
         topic,
-        what + " is kept for " + retentionPeriod.displayText() + " after " + from + THEN);
+        subject + " is kept for " + retentionPeriod.displayText() + " after " + from + THEN);
   }
 
   private String describeCases(RetentionPeriod retentionPeriod) {

@@ -138,18 +138,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
         .addStatement(
             referral.rule(),
             type.isMatter() ? "Who can open it" : "Who can refer",
-            type.isMatter()
-                ? "It can be opened by the business unit"
-                    + (referral.by().isEmpty()
-                        ? ""
-                        : " or " + FrameworkDisplayNames.anyOf(referral.by()))
-                    + "."
-                : referral.by().isEmpty()
-                    ? "The business unit and anyone who works for a partner organisation can make a"
-                        + " referral."
-                    : "Referrals can be made by the business unit or "
-                        + FrameworkDisplayNames.anyOf(referral.by())
-                        + ".");
+            referrers(referral));
     List<RuleDescription> facts =
         displayNames.framework().facts().values().stream()
             .filter(fact -> referral.facts().contains(fact.id()))
@@ -180,5 +169,16 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
 
   private static RuleDescription fact(Field fact) {
     return RuleDescription.of(QuestionDescriber.describeField(fact));
+  }
+
+  private String referrers(ReviewType.Referral referral) {
+    String others =
+        referral.by().isEmpty() ? "" : " or " + FrameworkDisplayNames.anyOf(referral.by());
+    if (type.isMatter()) {
+      return "It can be opened by the business unit" + others + ".";
+    }
+    return others.isEmpty()
+        ? "The business unit and anyone who works for a partner organisation can make a referral."
+        : "Referrals can be made by the business unit" + others + ".";
   }
 }

@@ -24,7 +24,7 @@ record SeatDescriber(FrameworkDisplayNames displayNames, Seat seat) {
 
   private List<String> parts() {
     List<String> parts = new ArrayList<>();
-    parts.add(who());
+    parts.add(describeHolder());
     if (seat.places() > 1) {
       parts.add(seat.places() + " places");
     }
@@ -48,7 +48,7 @@ record SeatDescriber(FrameworkDisplayNames displayNames, Seat seat) {
     return parts;
   }
 
-  private String who() {
+  private String describeHolder() {
     List<String> posts =
         seat.posts().stream().map(post -> "the " + displayNames.register().postName(post)).toList();
     Optional<String> agency = seat.agency().map(displayNames.register()::agencyName);

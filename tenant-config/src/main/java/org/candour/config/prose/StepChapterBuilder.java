@@ -15,6 +15,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepLabels;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -41,7 +42,7 @@ final class StepChapterBuilder {
   }
 
   PolicyChapter chapter() {
-    who();
+    owner();
     if (step.guard().onlyWhen().isPresent()) {
       clauses
           .forKey("when")
@@ -206,10 +207,10 @@ final class StepChapterBuilder {
     return FrameworkDisplayNames.step(type, id);
   }
 
-  private void who() {
-    String who = step.owner().displayText();
+  private void owner() {
+    String owner = step.owner().displayText();
     if (step instanceof Step.Obligation duty) {
-      clauses.forKey("who").addStatement(rule, "Responsibility", duty(who));
+      clauses.forKey("who").addStatement(rule, "Responsibility", duty(owner));
       if (duty.byReferral()) {
         clauses
             .forKey("done by referral")
@@ -290,7 +291,7 @@ final class StepChapterBuilder {
       clauses
           .forKey("who")
           .addStatement(
-              rule, "Responsibility", "This is decided by " + who + business(decision) + ".");
+              rule, "Responsibility", "This is decided by " + owner + business(decision) + ".");
       if (decision.businessWhen().isPresent()) {
         clauses
             .forKey("business when")
@@ -315,7 +316,7 @@ final class StepChapterBuilder {
           .addStatement(
               rule,
               "Responsibility",
-              Sentence.capitalise(who)
+              Sentence.capitalise(owner)
                   + " must respond to "
                   + FrameworkDisplayNames.quoted(stepName(endorsement.of()))
                   + ". Responsibility for the decision stays with those who made it.");
@@ -324,10 +325,10 @@ final class StepChapterBuilder {
     }
   }
 
-  private String duty(String who) {
+  private String duty(String owner) {
     return step.owner() instanceof Owner.ByAgency each
         ? Sentence.capitalise(each.name()) + " must do this separately."
-        : Sentence.capitalise(who) + " must do this.";
+        : Sentence.capitalise(owner) + " must do this.";
   }
 
   private String business(Step.Decision decision) {
@@ -386,7 +387,8 @@ final class StepChapterBuilder {
         .addStatement(
             rule,
             "Order",
-            ways.size() == 1 ? "This can start after:" : "This can start after all of these:",
+            Plural.choose(
+                ways.size(), "This can start after:", "This can start after all of these:"),
             ways.stream().map(this::describePrerequisite).toList());
     if (ways.stream().anyMatch(way -> !way.outcomes().isEmpty())) {
       clauses

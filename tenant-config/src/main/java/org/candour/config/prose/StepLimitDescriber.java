@@ -7,6 +7,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
 
@@ -57,15 +58,14 @@ record StepLimitDescriber(
 
   private static void extension(
       ClauseCollector clauses, TimeLimit limit, TimeLimit.Extension extension, boolean first) {
-    String who = FrameworkDisplayNames.anyOf(extension.by());
+    String approvers = FrameworkDisplayNames.anyOf(extension.by());
+    String mayExtend = first ? " may extend it" : " may extend it further";
     boolean sets = limit.shape() instanceof TimeLimitShape.SetByCase;
     clauses.addStatement(
         extension.rule(),
         TOPIC,
-        (sets
-                ? "The deadline is set by " + who
-                : who(extension.by()) + " may extend it" + (first ? "" : " further"))
-            + extension.times().map(StepLimitDescriber::times).orElse("")
+        (sets ? "The deadline is set by " + approvers : approvers(extension.by()) + mayExtend)
+            + extension.times().map(maximum -> " " + Plural.times(maximum)).orElse("")
             + extension
                 .ceiling()
                 .map(maximum -> ", by up to " + maximum.displayText() + " in total")
@@ -73,11 +73,7 @@ record StepLimitDescriber(
             + (sets ? ", giving a reason." : ", giving a new date and a reason."));
   }
 
-  private static String times(int maximum) {
-    return maximum == 1 ? " once" : maximum == 2 ? " twice" : " " + maximum + " times";
-  }
-
-  private static String who(List<Owner> by) {
+  private static String approvers(List<Owner> by) {
     return Sentence.capitalise(FrameworkDisplayNames.anyOf(by));
   }
 

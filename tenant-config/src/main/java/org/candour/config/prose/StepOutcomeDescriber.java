@@ -10,6 +10,7 @@ import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
 
@@ -119,7 +120,7 @@ record StepOutcomeDescriber(
                         step.rule(),
                         OUTCOMES,
                         "The decision can be sent back "
-                            + (times == 1 ? "once" : times + " times")
+                            + Plural.choose(times, "once", times + " times")
                             + ". After that, a different response must be given."));
   }
 
@@ -214,15 +215,15 @@ record StepOutcomeDescriber(
   }
 
   private void disagreement(Step.Decision decision) {
-    Optional<EscalationPath> ladder =
+    Optional<EscalationPath> found =
         decision.escalationPath().map(id -> displayNames.framework().escalationPaths().get(id));
-    if (ladder.isEmpty()) {
+    if (found.isEmpty()) {
       clauses
           .forKey("if they disagree")
           .addNotSet(step.rule(), "Disagreements", "An escalation route is not set in the policy.");
       return;
     }
-    EscalationPath escalationPath = ladder.get();
+    EscalationPath escalationPath = found.get();
     clauses
         .forKey("if they disagree")
         .addStatement(

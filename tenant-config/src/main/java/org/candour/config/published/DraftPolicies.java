@@ -90,10 +90,8 @@ public final class DraftPolicies {
 
   /** Formats a sentence with its topic and the relevant list items. */
   private static String displayText(PolicyChanges.Changed changed, List<String> lines) {
-    return lines.isEmpty()
-        ? ""
-        : (changed.topic().isEmpty() ? "" : changed.topic() + ": ")
-            + PolicyStatement.joinLines(lines);
+    String topic = changed.topic().isEmpty() ? "" : changed.topic() + ": ";
+    return lines.isEmpty() ? "" : topic + PolicyStatement.joinLines(lines);
   }
 
   /**

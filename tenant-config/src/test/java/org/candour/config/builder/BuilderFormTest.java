@@ -140,7 +140,7 @@ class BuilderFormTest {
     String first = author.submit(STEPS, place).text();
     place[0] = "name: Second";
     String second = author.submit(STEPS, place).text();
-    assertThat(ThreeWayMerge.of(author.policy().yaml(), first, second).clashes()).isNotEmpty();
+    assertThat(ThreeWayMerge.of(author.policy().yaml(), first, second).conflicts()).isNotEmpty();
 
     author.save(STEPS, "name: First", MANAGER, "after: panel-notified", "before: decision");
     author.save(STEPS, place);

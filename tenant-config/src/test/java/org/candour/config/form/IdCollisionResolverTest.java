@@ -10,6 +10,7 @@ import org.candour.config.UploadContext;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class IdCollisionResolverTest {
 
   /** Adds the item as a form does, deriving its id from its name. */
   private static String added(String at, Object what) {
-    String id = PolicyIdGenerator.of("Harbour watch", IdNamespaces.taken(TEXT, at));
+    String id = PolicyIdGenerator.of("Harbour watch", IdNamespaces.taken(TEXT, PolicyPath.of(at)));
     return new YamlEdit.Add(at, Optional.of(id), what).applyTo(TEXT.yaml());
   }
 
@@ -29,7 +30,7 @@ class IdCollisionResolverTest {
     ThreeWayMerge merge =
         ThreeWayMerge.of(
             TEXT.yaml(), newest, IdCollisionResolver.of(TEXT.yaml(), newest, myText).policy());
-    assertEquals(List.of(), merge.clashes());
+    assertEquals(List.of(), merge.conflicts());
     assertEquals(
         List.of(),
         ParsedDraft.of(merge.text(), UploadContext.unknown()).frameworkErrors().stream()

@@ -18,6 +18,7 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +65,7 @@ class MultiSectionEditTest {
   void anInlineTimeLimitIsRemovedAsAWhole() {
     List<String> steps =
         FENMOOR.layout().paths().stream()
-            .filter(path -> InlineTimeLimit.pathIn(FENMOOR, path).isPresent())
+            .filter(path -> InlineTimeLimit.pathIn(FENMOOR, PolicyPath.of(path)).isPresent())
             .toList();
     assertTrue(steps.size() > 10, steps::toString);
     for (String step : Sample.of(3, steps)) {
@@ -74,7 +75,7 @@ class MultiSectionEditTest {
       PolicySectionRemoval out = PolicySectionRemoval.of(FENMOOR, limit);
       EditablePolicy without = EditablePolicy.of(out.text()).orElseThrow();
       assertTrue(without.layout().has(step), step);
-      assertEquals(Optional.empty(), InlineTimeLimit.pathIn(without, step));
+      assertEquals(Optional.empty(), InlineTimeLimit.pathIn(without, PolicyPath.of(step)));
       boolean ends = FENMOOR.at(step).has("silence means"); // which then needs a fix
       assertEquals(ends, !out.named().isEmpty(), step);
     }
@@ -92,7 +93,7 @@ class MultiSectionEditTest {
                         List.of(Map.of("by", "day 3", "of", "referral")))
                     .applyTo(FENMOOR.yaml()))
             .orElseThrow();
-    String rule = (String) two.keys(step).get("rule");
+    String rule = two.at(step).text("rule");
     assertEquals(EditTarget.EditorKind.LIST, EditTarget.of(two, step + ".limits", rule).editor());
     List<PolicySectionList.Line> lines = PolicySectionList.of(two, step + ".limits").lines();
     assertEquals(2, lines.size());

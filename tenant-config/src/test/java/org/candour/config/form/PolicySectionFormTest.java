@@ -105,7 +105,7 @@ class PolicySectionFormTest {
         layout.value("reviews.joint-review.steps.family-told.asks.how-was-the-family-told.rule"));
     assertEquals(
         Optional.of("reviews.joint-review.steps.family-told.asks.how-was-the-family-told"),
-        EditablePolicy.of(changed).orElseThrow().lastAddedPath(form.at(), FENMOOR),
+        EditablePolicy.of(changed).orElseThrow().lastAddedPath(form.at().text(), FENMOOR),
         "to change it again");
   }
 

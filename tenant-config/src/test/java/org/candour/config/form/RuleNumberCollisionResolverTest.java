@@ -42,7 +42,7 @@ class RuleNumberCollisionResolverTest {
     RuleNumberCollisionResolver numbers =
         RuleNumberCollisionResolver.of(TEXT.yaml(), newest, myText, published);
     ThreeWayMerge merge = ThreeWayMerge.of(TEXT.yaml(), newest, numbers.applyToPolicy(myText));
-    assertEquals(List.of(), merge.clashes());
+    assertEquals(List.of(), merge.conflicts());
     assertEquals(
         List.of(),
         new FrameworkReader()

@@ -61,7 +61,7 @@ class SectionFormDefaultsTest {
     PolicySectionForm quorum =
         PolicySectionForm.of(template, "bodies.safeguarding-partners.quorum", "quorum");
 
-    assertThat(saved(quorum, Map.of("at-least", "two")).keys(quorum.at()).get("says"))
+    assertThat(saved(quorum, Map.of("at-least", "two")).at(quorum.at()).asMap().get("says"))
         .asString()
         .contains("Safeguarding partners", "2 members");
   }
@@ -94,7 +94,7 @@ class SectionFormDefaultsTest {
                 "by-meeting",
                 "by-meeting.by",
                 "next meeting of safeguarding-partners"));
-    assertThat(changed.keys(STEP))
+    assertThat(changed.at(STEP).asMap())
         .containsEntry("by", "next meeting of safeguarding-partners")
         .doesNotContainKeys("of", "set by case");
   }
@@ -104,13 +104,14 @@ class SectionFormDefaultsTest {
     String at = "reviews.rapid-review.referral.asks.what-happened";
     EditablePolicy required =
         saved(PolicySectionForm.of(template, at, "question"), Map.of("required", "yes"));
-    assertThat(required.keys(at))
+    assertThat(required.at(at).asMap())
         .containsEntry("level", "refuse")
         .containsEntry("says", "“What happened?” must be answered.");
 
     assertThat(
             saved(PolicySectionForm.of(required, at, "question"), Map.of("required", "no"))
-                .keys(at))
+                .at(at)
+                .asMap())
         .doesNotContainKey("rule");
   }
 
@@ -162,8 +163,8 @@ class SectionFormDefaultsTest {
     PolicySectionForm form = PolicySectionForm.adding(template, list, "reminder");
     String text = YamlEdits.apply(template.yaml(), form.edits(filled(form, Map.of())));
 
-    assertThat(EditablePolicy.of(text).orElseThrow().keys(STEP + ".reminders"))
-        .containsEntry("rule", template.keys(STEP).get("rule"));
+    assertThat(EditablePolicy.of(text).orElseThrow().at(STEP + ".reminders").asMap())
+        .containsEntry("rule", template.at(STEP).asMap().get("rule"));
   }
 
   @Test
@@ -173,8 +174,9 @@ class SectionFormDefaultsTest {
     String at = "reviews.adult-review.steps.decision.options";
     PolicySectionForm form = PolicySectionForm.adding(adults, at, "option");
 
-    assertThat(saved(form, Map.of("name", "Other", "closes", "yes")).keys(at + ".other"))
-        .containsEntry("when", adults.keys(at + ".none").get("when"));
-    assertThat(saved(form, Map.of("name", "Joint")).keys(at + ".joint")).doesNotContainKey("when");
+    assertThat(saved(form, Map.of("name", "Other", "closes", "yes")).at(at + ".other").asMap())
+        .containsEntry("when", adults.at(at + ".none").asMap().get("when"));
+    assertThat(saved(form, Map.of("name", "Joint")).at(at + ".joint").asMap())
+        .doesNotContainKey("when");
   }
 }

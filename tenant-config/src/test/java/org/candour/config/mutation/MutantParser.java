@@ -42,12 +42,12 @@ final class MutantParser {
   static Optional<Framework> read(YamlNode.Keys mutated) {
     YamlNode.Keys root = mutated;
     for (int i = 0; i < MAX_REPAIRS; i++) {
-      FrameworkReader.UnvalidatedFramework bare =
+      FrameworkReader.UnvalidatedFramework unvalidated =
           new FrameworkReader().readUnvalidated(new YamlTree(root));
-      if (bare.frameworkErrors().isEmpty()) {
-        return Optional.of(bare.framework());
+      if (unvalidated.frameworkErrors().isEmpty()) {
+        return Optional.of(unvalidated.framework());
       }
-      FrameworkError first = bare.frameworkErrors().get(0);
+      FrameworkError first = unvalidated.frameworkErrors().get(0);
       if (first.kind() != Kind.NO_PARTS && first.kind() != Kind.DANGLING) {
         return Optional.empty();
       }

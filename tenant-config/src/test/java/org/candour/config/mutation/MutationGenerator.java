@@ -316,19 +316,21 @@ final class MutationGenerator {
         : "one of it";
   }
 
-  private void addRemoval(YamlNode node, String what, Optional<String> rule) {
-    add(node, Optional.empty(), what, rule);
+  private void addRemoval(YamlNode node, String description, Optional<String> rule) {
+    add(node, Optional.empty(), description, rule);
   }
 
-  private void addReplacement(YamlNode node, YamlNode other, String what, Optional<String> rule) {
-    add(node, Optional.of(other), what, rule);
+  private void addReplacement(
+      YamlNode node, YamlNode other, String description, Optional<String> rule) {
+    add(node, Optional.of(other), description, rule);
   }
 
-  private void add(YamlNode node, Optional<YamlNode> other, String what, Optional<String> rule) {
+  private void add(
+      YamlNode node, Optional<YamlNode> other, String description, Optional<String> rule) {
     all.add(
         new Mutation(
             node.location().path(),
-            what,
+            description,
             rule,
             () ->
                 RuleRemover.hoistRules(

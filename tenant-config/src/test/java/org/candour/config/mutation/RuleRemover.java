@@ -80,10 +80,10 @@ final class RuleRemover {
 
   /** Keeps a section that others refer to, but attaches it to an informational placeholder rule. */
   private static YamlNode.Keys withPlaceholderRule(YamlNode.Keys keys) {
-    YamlNode.Keys bare =
+    YamlNode.Keys withoutRule =
         YamlTreeTransforms.without(keys, KeyGroup.RULE_DEFINITION.keys().toArray(String[]::new));
-    bare = YamlTreeTransforms.without(bare, "also carries");
-    return YamlTreeTransforms.with(bare, "rule", YamlTreeTransforms.textAt(keys, NOTHING));
+    withoutRule = YamlTreeTransforms.without(withoutRule, "also carries");
+    return YamlTreeTransforms.with(withoutRule, "rule", YamlTreeTransforms.textAt(keys, NOTHING));
   }
 
   /** The id of the placeholder rule. */

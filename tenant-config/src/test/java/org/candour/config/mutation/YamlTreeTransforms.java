@@ -109,14 +109,14 @@ final class YamlTreeTransforms {
   static void forEachMapping(
       YamlNode node,
       List<YamlNode.Keys> above,
-      BiConsumer<YamlNode.Keys, List<YamlNode.Keys>> what) {
+      BiConsumer<YamlNode.Keys, List<YamlNode.Keys>> visitor) {
     if (node instanceof YamlNode.Items items) {
-      items.items().forEach(item -> forEachMapping(item, above, what));
+      items.items().forEach(item -> forEachMapping(item, above, visitor));
     } else if (node instanceof YamlNode.Keys keys) {
-      what.accept(keys, above);
+      visitor.accept(keys, above);
       List<YamlNode.Keys> deeper = new ArrayList<>(above);
       deeper.add(keys);
-      keys.entries().values().forEach(entry -> forEachMapping(entry.value(), deeper, what));
+      keys.entries().values().forEach(entry -> forEachMapping(entry.value(), deeper, visitor));
     }
   }
 

@@ -120,7 +120,7 @@ class DraftQuestionsTest {
           SharedRule.confine(editable(BASE), editable(BASE.replace(old, "Our own sentence.")), at);
 
       assertThat(rules(edit.text()).get("NA-C-05").text()).isEqualTo(old);
-      assertThat(editable(edit.text()).keys(at)).containsEntry("says", "Our own sentence.");
+      assertThat(editable(edit.text()).at(at).asMap()).containsEntry("says", "Our own sentence.");
       DraftQuestions questions =
           DraftQuestions.none().withSharedRules(editable(edit.text()), edit.detached());
       assertThat(questions.all())

@@ -14,6 +14,14 @@ public record DraftAttempt(DraftView draft, boolean conflicted) {
     if (outcome instanceof Outcome.Changed<DraftView> changed) {
       return new Outcome.Done<>(new DraftAttempt(changed.current(), true));
     }
-    return outcome.map(draft -> new DraftAttempt(draft, false));
+    if (outcome instanceof Outcome.Done<DraftView> done) {
+      return new Outcome.Done<>(new DraftAttempt(done.result(), false));
+    }
+    if (outcome instanceof Outcome.Refused<DraftView> refused) {
+      return new Outcome.Refused<>(refused.reasons());
+    }
+    return outcome instanceof Outcome.KeyReused<DraftView>
+        ? new Outcome.KeyReused<>()
+        : new Outcome.NotFound<>("draft");
   }
 }

@@ -95,7 +95,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
             "Cases accepted",
             sentences(reviewPath + ".for", "Every case"),
             form(reviewPath + ".for")));
-    List<String> ids = List.copyOf(draft.read().text().orElseThrow().keys(path).keySet());
+    List<String> ids = draft.read().text().orElseThrow().at(path).keys();
     for (int i = 0; i < Math.min(ids.size(), review.tests().size()); i++) {
       WeightedCriterion criterion = review.tests().get(i);
       rows.add(
@@ -139,13 +139,12 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
             step.questions().isEmpty() ? "No questions" : summary.form(),
             draft.builderUrl(path + ".asks")));
     if (!PathwayGraph.outcomes(step).isEmpty()) {
+      String outcomesKey = step instanceof Step.Endorsement ? ".outcomes" : ".answers";
       rows.add(
           new SummaryRow(
               "Outcomes",
               String.join("; ", PathwayGraph.outcomes(step).stream().map(Option::label).toList()),
-              step instanceof Step.Decision
-                  ? "#group-options"
-                  : form(path + (step instanceof Step.Endorsement ? ".outcomes" : ".answers"))));
+              step instanceof Step.Decision ? "#group-options" : form(path + outcomesKey)));
     }
     rows.add(
         new SummaryRow(

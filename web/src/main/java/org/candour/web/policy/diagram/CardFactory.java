@@ -116,13 +116,16 @@ record CardFactory(
     finding.ifPresent(
         found ->
             tags.add(new Tag(found.never() ? "Cannot be reached" : "Sometimes dropped", "red")));
+    if (finding.isPresent()) {
+      style = "unreachable";
+    } else if (style.isEmpty() && step instanceof Step.Decision) {
+      style = "decision";
+    }
     return new Card(
         htmlId(step.id()),
         summary.name(),
         urlOfPath.apply(path),
-        finding.isPresent()
-            ? "unreachable"
-            : style.isEmpty() && step instanceof Step.Decision ? "decision" : style,
+        style.isEmpty() && step instanceof Step.Decision ? "decision" : style,
         tags,
         facts,
         notes(summary, forked),
@@ -130,10 +133,15 @@ record CardFactory(
   }
 
   private static String markChange(boolean added, boolean differs, List<Tag> tags) {
-    if (added || differs) {
-      tags.add(added ? new Tag("New", "green") : new Tag("Changed", "yellow"));
+    if (added) {
+      tags.add(new Tag("New", "green"));
+      return "new";
     }
-    return added ? "new" : differs ? "changed" : "";
+    if (differs) {
+      tags.add(new Tag("Changed", "yellow"));
+      return "changed";
+    }
+    return "";
   }
 
   private static Map<String, String> facts(StepSummary summary, boolean statesOrder) {
