@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.candour.config.tree.PolicyNode;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.rule.Rule;
 
@@ -28,8 +29,8 @@ record DifferenceRuleFinder(ExampleExpectations then, EngineReply reply) {
   private Collection<String> rules(List<String> at, Object value) {
     return switch (at.isEmpty() ? "" : at.get(0)) {
       case "refused" -> changedRules(then.refused().orElse(Set.of()), value);
-      case "overdue" -> changedRules(then.overdue().orElse(Set.of()), value);
-      case "met late" -> changedRules(then.metLate().orElse(Set.of()), value);
+      case "overdue" -> changedRules(then.deadlines().overdue().orElse(Set.of()), value);
+      case "met late" -> changedRules(then.deadlines().metLate().orElse(Set.of()), value);
       case "marked" -> changedRules(then.marks().getOrDefault(at.get(1), Set.of()), value);
       case "due", "tests", "programme" -> List.of(at.get(1));
       case "quorum", "missing" -> of(reply.constitution().flatMap(Constitution::quorumRule));
@@ -45,10 +46,7 @@ record DifferenceRuleFinder(ExampleExpectations then, EngineReply reply) {
 
   /** Returns the unexpected rules or, if there are none, the expected ones that are missing. */
   private static Set<String> changedRules(Set<String> expected, Object value) {
-    Set<String> now =
-        value instanceof List<?> ruleIds
-            ? ruleIds.stream().map(Object::toString).collect(Collectors.toCollection(TreeSet::new))
-            : Set.of();
+    Set<String> now = new TreeSet<>(PolicyNode.of(value).texts());
     Set<String> in = without(now, expected);
     return in.isEmpty() ? without(expected, now) : in;
   }

@@ -12,6 +12,8 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicySearch;
+import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Test;
 
 class SectionFormDefaultsTest {
@@ -31,7 +33,7 @@ class SectionFormDefaultsTest {
   private static EditablePolicy saved(PolicySectionForm form, Map<String, String> typed) {
     PolicyFormSubmission submission = filled(form, typed);
     assertThat(form.validate(submission)).isEmpty();
-    String text = YamlEdits.apply(form.text().yaml(), form.edits(submission));
+    String text = YamlEdits.apply(form.policy().yaml(), form.edits(submission));
     assertThat(ParsedDraft.of(text, UploadContext.unknown()).frameworkErrors()).isEmpty();
     return EditablePolicy.of(text).orElseThrow();
   }
@@ -40,7 +42,8 @@ class SectionFormDefaultsTest {
   void a_new_panel_or_review_type_needs_only_its_settings_and_has_no_errors() {
     assertThat(
             saved(PolicySectionForm.adding(template, "bodies", "body"), Map.of("name", "Board"))
-                .keys("bodies.board"))
+                .at("bodies.board")
+                .asMap())
         .containsEntry("rule", "LOCAL-01")
         .containsEntry("cites", "Local procedures")
         .containsEntry("quorum", "not set");
@@ -48,7 +51,8 @@ class SectionFormDefaultsTest {
             saved(
                     PolicySectionForm.adding(template, "reviews", "review"),
                     Map.of("name", "Learning circle", "concept", "learning review"))
-                .keys("reviews.learning-circle"))
+                .at("reviews.learning-circle")
+                .asMap())
         .containsKey("referral");
   }
 
@@ -57,7 +61,7 @@ class SectionFormDefaultsTest {
     PolicySectionForm quorum =
         PolicySectionForm.of(template, "bodies.safeguarding-partners.quorum", "quorum");
 
-    assertThat(saved(quorum, Map.of("at-least", "two")).keys(quorum.at()).get("says"))
+    assertThat(saved(quorum, Map.of("at-least", "two")).at(quorum.at()).asMap().get("says"))
         .asString()
         .contains("Safeguarding partners", "2 members");
   }
@@ -90,7 +94,7 @@ class SectionFormDefaultsTest {
                 "by-meeting",
                 "by-meeting.by",
                 "next meeting of safeguarding-partners"));
-    assertThat(changed.keys(STEP))
+    assertThat(changed.at(STEP).asMap())
         .containsEntry("by", "next meeting of safeguarding-partners")
         .doesNotContainKeys("of", "set by case");
   }
@@ -100,13 +104,14 @@ class SectionFormDefaultsTest {
     String at = "reviews.rapid-review.referral.asks.what-happened";
     EditablePolicy required =
         saved(PolicySectionForm.of(template, at, "question"), Map.of("required", "yes"));
-    assertThat(required.keys(at))
+    assertThat(required.at(at).asMap())
         .containsEntry("level", "refuse")
         .containsEntry("says", "“What happened?” must be answered.");
 
     assertThat(
             saved(PolicySectionForm.of(required, at, "question"), Map.of("required", "no"))
-                .keys(at))
+                .at(at)
+                .asMap())
         .doesNotContainKey("rule");
   }
 
@@ -129,11 +134,14 @@ class SectionFormDefaultsTest {
     assertThat(
             template
                 .lexicon()
-                .options(List.of("agencies", "tags", "steps", "planned"), STEP, Map.of()))
+                .options(
+                    List.of("agencies", "tags", "steps", "planned"),
+                    PolicyPath.of(STEP),
+                    PolicyNode.MISSING))
         .extracting(option -> option.label().toLowerCase(Locale.UK))
         .doesNotHaveDuplicates();
     assertThat(FormFieldFactory.of("agenda item").all())
-        .allSatisfy(field -> assertThat(field.words()).doesNotHaveDuplicates());
+        .allSatisfy(field -> assertThat(field.options()).doesNotHaveDuplicates());
   }
 
   @Test
@@ -155,8 +163,8 @@ class SectionFormDefaultsTest {
     PolicySectionForm form = PolicySectionForm.adding(template, list, "reminder");
     String text = YamlEdits.apply(template.yaml(), form.edits(filled(form, Map.of())));
 
-    assertThat(EditablePolicy.of(text).orElseThrow().keys(STEP + ".reminders"))
-        .containsEntry("rule", template.keys(STEP).get("rule"));
+    assertThat(EditablePolicy.of(text).orElseThrow().at(STEP + ".reminders").asMap())
+        .containsEntry("rule", template.at(STEP).asMap().get("rule"));
   }
 
   @Test
@@ -166,8 +174,9 @@ class SectionFormDefaultsTest {
     String at = "reviews.adult-review.steps.decision.options";
     PolicySectionForm form = PolicySectionForm.adding(adults, at, "option");
 
-    assertThat(saved(form, Map.of("name", "Other", "closes", "yes")).keys(at + ".other"))
-        .containsEntry("when", adults.keys(at + ".none").get("when"));
-    assertThat(saved(form, Map.of("name", "Joint")).keys(at + ".joint")).doesNotContainKey("when");
+    assertThat(saved(form, Map.of("name", "Other", "closes", "yes")).at(at + ".other").asMap())
+        .containsEntry("when", adults.at(at + ".none").asMap().get("when"));
+    assertThat(saved(form, Map.of("name", "Joint")).at(at + ".joint").asMap())
+        .doesNotContainKey("when");
   }
 }
