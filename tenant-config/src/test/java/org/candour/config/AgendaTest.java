@@ -64,12 +64,8 @@ class AgendaTest {
       Framework framework = framework();
       assertEquals(
           List.of("Progress"),
-          framework
-              .bodies()
-              .get("case-panel")
-              .agenda()
-              .inPublicOn(LocalDate.parse("2026-11-10"))
-              .stream()
+          framework.bodies().get("case-panel").agenda().on(LocalDate.parse("2026-11-10")).stream()
+              .filter(AgendaItem::isPublic)
               .map(AgendaItem::name)
               .toList());
     }

@@ -33,6 +33,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
@@ -173,7 +174,7 @@ final class DraftingCase {
 
   /** Returns the hash of the approved version. */
   Optional<String> approved() {
-    return Engine.approvedVersion(journal(), review(), "report").map(DocumentVersion::sha256);
+    return ReviewDocuments.of(review(), journal()).approved("report").map(DocumentVersion::sha256);
   }
 
   List<String> gaps() {

@@ -9,7 +9,6 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
-import org.candour.engine.validation.Journal;
 
 /** Maps corrections and responses to a meeting's record to events. */
 record CorrectionEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
@@ -34,7 +33,7 @@ record CorrectionEventMapper(CommandContext context, PartnershipData.StoredJourn
   private RecordAnswered.Answer answer(CorrectionCommand.AnswerRecord answerRecord) {
     boolean confirms =
         answerRecord.answer() == RecordAnswered.Answer.RIGHT
-            && Journal.of(journal.entries()).known().stream()
+            && journal.entries().known().stream()
                 .filter(
                     known -> known.sequence() == answerRecord.place() && known.awaitsConfirmation())
                 .anyMatch(

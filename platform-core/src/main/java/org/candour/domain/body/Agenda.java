@@ -24,9 +24,4 @@ public record Agenda(List<AgendaItem> items, Optional<Rule> meetsInPublic) {
   public List<AgendaItem> on(LocalDate day) {
     return items.stream().filter(item -> item.on(day)).toList();
   }
-
-  /** Returns the public items for a meeting on the given day. */
-  public List<AgendaItem> inPublicOn(LocalDate day) {
-    return on(day).stream().filter(AgendaItem::isPublic).toList();
-  }
 }

@@ -257,40 +257,6 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       return answers().stream()
           .anyMatch(option -> option.label().equals(label) && needsNoDetails(option.id()));
     }
-
-    /** Creates a duty from the individual keys of its section. */
-    public Obligation(
-        String id,
-        String name,
-        Rule rule,
-        StepGuard guard,
-        List<TimeLimit> limits,
-        Owner owner,
-        List<PathwayQuestion> questions,
-        List<Option> answers,
-        List<Owner> tells,
-        boolean byReferral,
-        Set<String> involving,
-        boolean agreedFirst,
-        Optional<String> doneOn,
-        StepLabels labels,
-        Optional<PublicationRules> publishes,
-        Optional<MeetingTask> meetingTask,
-        Optional<String> requests,
-        Optional<String> appoints) {
-      this(
-          id,
-          name,
-          rule,
-          guard,
-          limits,
-          owner,
-          questions,
-          new Responses(answers, involving, agreedFirst),
-          tells,
-          new Completion(byReferral, doneOn, publishes, meetingTask, requests, appoints),
-          labels);
-    }
   }
 
   /**

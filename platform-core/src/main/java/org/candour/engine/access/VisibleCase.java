@@ -2,7 +2,6 @@ package org.candour.engine.access;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
@@ -27,7 +26,7 @@ import org.candour.engine.validation.Journal;
  */
 public record VisibleCase(
     Assessment assessment,
-    List<JournalEntry> journal,
+    Journal journal,
     List<HiddenStep> unseen,
     List<Reason> withheld,
     Set<Long> partly,
@@ -36,7 +35,6 @@ public record VisibleCase(
     Set<String> limited,
     Family family) {
   public VisibleCase {
-    journal = Journal.of(journal);
 
     unseen = List.copyOf(unseen);
     withheld = List.copyOf(withheld);
@@ -49,7 +47,7 @@ public record VisibleCase(
   static VisibleCase awaiting(List<CaseAccessRules.Declaration> toDeclare, Assessment assessment) {
     return new VisibleCase(
         assessment.withheld(),
-        List.of(),
+        Journal.of(List.of()),
         List.of(),
         List.of(),
         Set.of(),

@@ -91,11 +91,6 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
     return new Contacts(people, List.copyOf(promises.values()));
   }
 
-  /** Reads the journal that these entries make up. */
-  public static Contacts of(List<KnownEntry> entries) {
-    return of(Journal.of(entries.stream().map(KnownEntry::entry).toList()));
-  }
-
   private static Optional<Contact> contact(
       String id, long sequence, Map<String, Value> details, Family family) {
     if (isPractitioner(id)) {

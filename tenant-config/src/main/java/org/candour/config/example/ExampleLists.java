@@ -132,7 +132,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
   }
 
   private List<Contact> listed(ForEach list) {
-    return Contacts.of(run().caseFile().journal().known()).in(list);
+    return Contacts.of(run().caseFile().journal()).in(list);
   }
 
   private void recommend() {

@@ -21,6 +21,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.StepMailSettings;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Rule;
@@ -92,31 +93,43 @@ final class StepParser {
     notice(section);
     Common common =
         common(section, answers.stream().map(Option::id).collect(Collectors.toSet()), neededUntil);
+    String name = section.text("duty");
+    List<Owner> recipients =
+        section.texts("tells").stream().map(new OwnerParser(context)::recipient).toList();
+    Step.Obligation.Responses responses =
+        new Step.Obligation.Responses(
+            answers,
+            involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
+            needsManagerApproval(section, common.owner()));
+    Optional<String> doneOn = doneOn(section, byReferral);
+    StepLabels stepLabels = labels.labels(section);
+    Step.Obligation.Completion completion =
+        new Step.Obligation.Completion(
+            byReferral,
+            doneOn,
+            inReview ? publication(section, common) : Optional.empty(),
+            inReview
+                ? meetingTask(section, common.owner())
+                    .or(() -> metByMeeting(section, common.owner()))
+                : Optional.empty(),
+            inReview ? section.optionalText("requests").map(steps::check) : Optional.empty(),
+            inReview
+                ? section
+                    .optionalText("appoints")
+                    .map(post -> context.names().check(SymbolKind.POST, post))
+                : Optional.empty());
     return new Step.Obligation(
         section.id(),
-        section.text("duty"),
+        name,
         common.rule(),
         common.guard(),
         common.limits(),
         common.owner(),
         common.questions(),
-        answers,
-        section.texts("tells").stream().map(new OwnerParser(context)::recipient).toList(),
-        byReferral,
-        involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
-        needsManagerApproval(section, common.owner()),
-        doneOn(section, byReferral),
-        labels.labels(section),
-        inReview ? publication(section, common) : Optional.empty(),
-        inReview
-            ? meetingTask(section, common.owner()).or(() -> metByMeeting(section, common.owner()))
-            : Optional.empty(),
-        inReview ? section.optionalText("requests").map(steps::check) : Optional.empty(),
-        inReview
-            ? section
-                .optionalText("appoints")
-                .map(post -> context.names().check(SymbolKind.POST, post))
-            : Optional.empty());
+        responses,
+        recipients,
+        completion,
+        stepLabels);
   }
 
   /**

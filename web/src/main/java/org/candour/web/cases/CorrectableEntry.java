@@ -2,7 +2,6 @@ package org.candour.web.cases;
 
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -56,11 +55,6 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
   /** Whether the entry can be corrected, and the reader has the right to do so. */
   public boolean mayBeCorrected() {
     return isCorrectableKind() && !corrected().withdrawn() && view.canCorrect(entry);
-  }
-
-  /** The same for a caller, who must be the reader of the view. */
-  public boolean mayBeCorrectedBy(Caller caller) {
-    return caller.equals(view.caller()) && mayBeCorrected();
   }
 
   private boolean isCorrectableKind() {

@@ -58,16 +58,14 @@ public class DraftUndoHandler {
                 });
     return flow.submit(
         formData,
-        options -> DraftAttempt.of(draftService.execute(caller.user(), command, options)),
-        attempt -> {
-          if (attempt.conflicted()) {
-            return flow(caller, () -> conflictPage(caller, attempt.draft(), revision, home))
-                .conflict(formData, List.of());
-          }
-          return newest(attempt.draft()) == before
-              ? flow(caller, () -> nothingToUndo(home)).reject(formData, List.of())
-              : done.apply(attempt.draft());
-        });
+        options -> draftService.execute(caller.user(), command, options),
+        undone ->
+            newest(undone) == before
+                ? flow(caller, () -> nothingToUndo(home)).reject(formData, List.of())
+                : done.apply(undone),
+        current ->
+            flow(caller, () -> conflictPage(caller, current, revision, home))
+                .conflict(formData, List.of()));
   }
 
   private static int newest(DraftView draft) {

@@ -21,6 +21,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -105,7 +106,7 @@ class PublicationPagesTest {
             List.of(),
             "",
             List.of(),
-            List.of(),
+            new CheckboxOptions(List.of()),
             true,
             false,
             false);

@@ -23,6 +23,7 @@ import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.LearningMeeting;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 
 /**
  * Reads the bulletins and learning events of a case for the caller, who need not have access to it.
@@ -54,7 +55,7 @@ final class SharedLearningReader {
                     opened ->
                         Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
                             .journal())
-                .orElse(List.of()));
+                .orElse(Journal.of(List.of())));
     List<SharedLearning> items = new ArrayList<>();
     for (Bulletin bulletin : whole.bulletins()) {
       boolean reads =

@@ -20,7 +20,6 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
-import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
@@ -130,7 +129,9 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<String> requestMessage(ReturnLocator locator) {
-    return Journal.of(opened.journal().entries())
+    return opened
+        .journal()
+        .entries()
         .asOf(request.now())
         .active(AgenciesAsked.class)
         .filter(
@@ -181,7 +182,9 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<KnownEntry> last(ReturnLocator locator) {
-    return Journal.of(opened.journal().entries())
+    return opened
+        .journal()
+        .entries()
         .asOf(request.now())
         .active()
         .filter(known -> known.event() instanceof StepDone stepDone && isOf(stepDone, locator))

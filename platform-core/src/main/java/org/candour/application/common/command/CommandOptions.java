@@ -101,4 +101,9 @@ public record CommandOptions(
         strictness,
         matchReason);
   }
+
+  /** Returns a copy with another idempotency key. */
+  public CommandOptions withKey(Optional<String> other) {
+    return new CommandOptions(basis, happened, why, seen, other, strictness, matchReason);
+  }
 }

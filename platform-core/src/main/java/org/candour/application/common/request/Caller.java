@@ -84,9 +84,14 @@ public record Caller(
         scrutinises,
         framework,
         false,
-        runs
-            ? PrimaryRole.BUSINESS_UNIT
-            : scrutinises ? PrimaryRole.SCRUTINEER : PrimaryRole.MEMBER);
+        roleOf(runs, scrutinises));
+  }
+
+  private static PrimaryRole roleOf(boolean inBusinessUnit, boolean scrutineer) {
+    if (inBusinessUnit) {
+      return PrimaryRole.BUSINESS_UNIT;
+    }
+    return scrutineer ? PrimaryRole.SCRUTINEER : PrimaryRole.MEMBER;
   }
 
   /** Resolves the user's current roles. Empty if they have none in the partnership. */

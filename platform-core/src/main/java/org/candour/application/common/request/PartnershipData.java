@@ -184,9 +184,9 @@ public final class PartnershipData {
   }
 
   /** A journal with the hash at the head of its chain. */
-  public record StoredJournal(List<JournalEntry> entries, ByteString head) {
-    public StoredJournal {
-      entries = Journal.of(entries);
+  public record StoredJournal(Journal entries, ByteString head) {
+    public StoredJournal(List<JournalEntry> entries, ByteString head) {
+      this(Journal.of(entries), head);
     }
 
     /** Returns the empty journal of a new subject. */
@@ -195,7 +195,7 @@ public final class PartnershipData {
     }
 
     StoredJournal plus(List<JournalEntry> more, ByteString newHead) {
-      return new StoredJournal(Journal.of(entries).plus(more), newHead);
+      return new StoredJournal(entries.plus(more), newHead);
     }
   }
 
@@ -236,8 +236,7 @@ public final class PartnershipData {
 
   /** Returns the engine's input for the partnership's people. */
   public PeopleFile peopleFile(JournalSubject subject, StoredJournal journal, boolean founding) {
-    return new PeopleFile(
-        subject, Journal.of(journal.entries()), history, calendar, founding, false);
+    return new PeopleFile(subject, journal.entries(), history, calendar, founding, false);
   }
 
   public CaseFile asCaseFile(String caseId, StoredJournal journal) {

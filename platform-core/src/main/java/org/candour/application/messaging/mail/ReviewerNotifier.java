@@ -8,7 +8,6 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.commission.Commission;
-import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Emails a reviewer about an appointment or a written request, and its sender about the reply. */
@@ -31,7 +30,7 @@ public final class ReviewerNotifier {
   /** Returns empty if the entry was withdrawn or the request has been answered. */
   static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
     long sequence = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
-    List<KnownEntry> journal = Journal.of(loaded.journal().entries()).known();
+    List<KnownEntry> journal = loaded.journal().entries().known();
     return journal.stream()
         .filter(entry -> entry.sequence() == sequence && entry.isActive())
         .findFirst()

@@ -30,6 +30,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Journal;
 
 /**
  * Completes erasures that a user has already decided on. Every step is idempotent, so the hourly
@@ -157,7 +158,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
 
   /** True if one of the cases was erased after the comment was made, and none is on hold. */
   private static boolean hasExpired(JournalEntry comment, Set<String> cases, PartnershipData data) {
-    List<List<JournalEntry>> journals =
+    List<Journal> journals =
         cases.stream().map(id -> data.journal(JournalSubject.ofCase(id), id).entries()).toList();
     return journals.stream().allMatch(journal -> RetentionStatus.hold(journal).isEmpty())
         && journals.stream()

@@ -257,7 +257,7 @@ record RecordLoader(RequestContext request) {
       return "";
     }
     if (Contacts.isPractitioner(id)) {
-      return Contacts.of(Journal.of(view.history()).known())
+      return Contacts.of(Journal.of(view.history()))
           .person(id)
           .map(person -> " (" + person.name() + ")")
           .orElse("");

@@ -25,7 +25,6 @@ import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -49,7 +48,7 @@ final class DocumentsViewBuilder {
             .filter(sequence -> !view.partly().contains(sequence))
             .collect(Collectors.toSet());
     this.readable =
-        Journal.of(opened.journal().entries()).known().stream()
+        opened.journal().entries().known().stream()
             .filter(known -> visible.contains(known.sequence()))
             .toList();
     for (FileView file : AttachmentService.files(request, opened.row().id(), view.history())) {

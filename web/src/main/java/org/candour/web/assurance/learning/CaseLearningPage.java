@@ -118,7 +118,7 @@ public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> r
                 entry ->
                     entry.sequence() == sequence
                         && !view.caller().closed()
-                        && new CorrectableEntry(view, entry).mayBeCorrectedBy(view.caller()))
+                        && new CorrectableEntry(view, entry).mayBeCorrected())
         ? CaseHeader.url(view.caller(), view.reference())
             + Urls.of("history", Long.toString(sequence), "correct")
             + "?field="

@@ -12,6 +12,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.rule.Plural;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;

@@ -15,6 +15,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;

@@ -15,6 +15,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.learning.ReviewFinding;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;

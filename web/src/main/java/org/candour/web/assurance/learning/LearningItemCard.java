@@ -12,6 +12,7 @@ import org.candour.domain.learning.Themes;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
+import org.candour.web.common.form.CheckboxOptions;
 
 /**
  * View model of a finding or recommendation. Absent texts and URLs are empty.

@@ -8,6 +8,7 @@ import org.candour.domain.learning.Theme;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Question;
 
 /** View model of the partnership's findings and recommendations. */

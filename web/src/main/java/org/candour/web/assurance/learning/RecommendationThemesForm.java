@@ -9,6 +9,7 @@ import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;

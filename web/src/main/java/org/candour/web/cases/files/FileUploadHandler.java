@@ -25,7 +25,6 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.auth.SessionLimits;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.MultipartReader;
 import org.candour.web.common.CsrfCookie;
@@ -36,11 +35,11 @@ import org.candour.web.common.PageModel;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FailureReasons;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
@@ -178,15 +177,13 @@ public class FileUploadHandler {
             .filter(formKey -> formKey.matches("[a-z0-9-]{8,60}"))
             .map(formKey -> formKey + "-" + number);
     CommandOptions options =
-        new CommandOptions(
-                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), key)
-            .confirmingMatches(result.field(FormData.MATCH_REASON));
+        CommandOptions.now().withKey(key).confirmingMatches(result.field(FormData.MATCH_REASON));
     Outcome<FileView> outcome =
         attachments.attach(user, target, new IncomingFile(name, part.content(), replaces), options);
     if (outcome instanceof Outcome.Done<FileView> done) {
       result.accepted().add(done.result().name());
     } else {
-      OutcomePage.refusalReasons(outcome)
+      FailureReasons.of(outcome)
           .forEach(reason -> result.errors().add(FieldError.of(reason, FILES)));
     }
   }

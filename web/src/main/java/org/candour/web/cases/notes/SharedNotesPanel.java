@@ -31,8 +31,7 @@ public record SharedNotesPanel(boolean visible, boolean canAdd, List<Line> notes
 
   private static Line line(CaseView view, SharedNote note) {
     boolean correctable =
-        SharedNote.canAdd(view)
-            && new CorrectableEntry(view, note.entry()).mayBeCorrectedBy(view.caller());
+        SharedNote.canAdd(view) && new CorrectableEntry(view, note.entry()).mayBeCorrected();
     return new Line(
         note.text(),
         note.author() + ", " + note.role(),

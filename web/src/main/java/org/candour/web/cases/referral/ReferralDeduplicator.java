@@ -54,8 +54,7 @@ final class ReferralDeduplicator {
         LondonTime.dayOf(now.minus(DAY_OFFSET))
             + "-"
             + ByteString.utf8(answers).sha256().hex().substring(0, HASH_LENGTH);
-    return new CommandOptions(
-        options.basis(), options.happened(), options.why(), options.seen(), Optional.of(key));
+    return options.withKey(Optional.of(key));
   }
 
   /** Chooses the flash message: the referral was received now, or had already been sent. */

@@ -53,10 +53,7 @@ public record AgencyRequestPage(
     RequestTarget target = request.target();
     FormData form = request.data();
     Register register = view.framework().register();
-    List<Option> parentAgencies =
-        view.caller().framework().policyAgencies().stream()
-            .map(agency -> new Option(agency.id(), agency.name()))
-            .toList();
+    List<Option> parentAgencies = OrganisationFields.agencyOptions(view.caller().framework());
     return new AgencyRequestPage(
         CaseHeader.name(view),
         ReturnUrls.request(view, target.review().review()),

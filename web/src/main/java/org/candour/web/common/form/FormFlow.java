@@ -82,7 +82,7 @@ public final class FormFlow {
   public FormFlow acceptingPastEvent() {
     acceptsPastEvent = true;
     return check(CommandOptionFields::validate)
-        .refusalAt(CommandOptionFields.HAPPENED, CommandOptionFields.HAPPENED);
+        .refusalAt(CommandOptionFields.HAPPENED.name(), CommandOptionFields.HAPPENED.name());
   }
 
   /** Gives the form the version tag of what it shows. */
@@ -152,6 +152,24 @@ public final class FormFlow {
   }
 
   /**
+   * The same for a form that shows what a colleague has changed meanwhile, given the current state.
+   */
+  public <T> Response submit(
+      FormData data,
+      Function<CommandOptions, Outcome<T>> command,
+      Function<T, Response> onSuccess,
+      Function<T, Response> onChanged) {
+    return ifValid(
+        data,
+        () -> {
+          Outcome<T> outcome = command.apply(options(data));
+          return outcome instanceof Outcome.Changed<T> changed
+              ? onChanged.apply(changed.current())
+              : respond(data, outcome, onSuccess);
+        });
+  }
+
+  /**
    * The same for an action that nothing can refuse, such as a search or the next page of a form.
    */
   public Response ifValid(FormData data, Supplier<Response> action) {
@@ -165,9 +183,12 @@ public final class FormFlow {
     if (preview.isPresent() && !data.is("stage", "send")) {
       return preview.get().apply(data);
     }
-    if (versionRequired && !CommandOptionFields.hasVersionTag(data)) {
+    if (versionRequired && CommandOptionFields.VERSION_TAG.find(data).isEmpty()) {
       return render(
-          VERSION_REQUIRED, data, List.of(CommandOptionFields.missingVersionError()), page);
+          VERSION_REQUIRED,
+          data,
+          List.of(FieldError.of(FailureReasons.missingVersion(), "")),
+          page);
     }
     return action.get();
   }
@@ -190,7 +211,7 @@ public final class FormFlow {
     if (outcome instanceof Outcome.Done<T> done) {
       return onSuccess.apply(done.result());
     }
-    List<FieldError> errors = placement.apply(OutcomePage.refusalReasons(outcome));
+    List<FieldError> errors = placement.apply(FailureReasons.of(outcome));
     FormFlow current = afterFailure.get();
     return outcome instanceof Outcome.Refused<T>
         ? current.reject(data, errors)

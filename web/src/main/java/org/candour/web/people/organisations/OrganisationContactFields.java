@@ -6,7 +6,6 @@ import org.candour.application.common.command.NewContact;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.TextField;
 
 /**
  * The inputs for a new contact, wherever one can be added.
@@ -45,17 +44,5 @@ public record OrganisationContactFields(String prefix, FormData form) {
   /** Returns the input that a reason's field, without its own prefix, refers to. */
   public String control(String field) {
     return prefix + (PARTS.contains(field) ? field : "address");
-  }
-
-  /** Returns the inputs, labelled for screen readers with the organisation they belong to. */
-  public List<TextField> inputs(String organisation, List<FieldError> errors) {
-    return List.of(
-        TextField.of(prefix + "name", "Contact’s name", form, errors).about(organisation),
-        TextField.of(prefix + "address", "Contact’s work email address", form, errors)
-            .ofType("email")
-            .about(organisation),
-        TextField.of(prefix + "telephone", "Contact’s telephone number (optional)", form, errors)
-            .ofType("tel")
-            .about(organisation));
   }
 }

@@ -73,7 +73,8 @@ public class DraftController extends AbstractController {
         .submit(
             formData,
             options -> execute(caller, command, options),
-            draft -> respond(caller, formData, draft));
+            draft -> respond(caller, formData, draft),
+            conflicted -> respond(caller, formData, conflicted));
   }
 
   private Outcome<DraftView> execute(
@@ -85,7 +86,7 @@ public class DraftController extends AbstractController {
       throw new RedirectionException(
           Response.Status.SEE_OTHER, URI.create(PolicyUrls.aside(caller)));
     }
-    return MergeConflictView.conflictAsResult(outcome);
+    return outcome;
   }
 
   private Response respond(Caller caller, FormData data, DraftView draft) {

@@ -210,13 +210,9 @@ public class DraftTextController extends AbstractController {
     return flow(caller, edit.selector(), edit.seen(), edit.text(), Conflict.NONE)
         .submit(
             data,
-            options ->
-                MergeConflictView.conflictAsResult(
-                    draftService.execute(user(), edit.command(), options)),
-            draft ->
-                draft.clashes().isEmpty()
-                    ? redirectAfterSave(caller, edit.selector(), draft.policy(), message)
-                    : showConflict(caller, data, edit.selector().whole(), draft));
+            options -> draftService.execute(user(), edit.command(), options),
+            draft -> redirectAfterSave(caller, edit.selector(), draft.policy(), message),
+            draft -> showConflict(caller, data, edit.selector().whole(), draft));
   }
 
   /** Returns to the editor if the saved text has errors. */

@@ -2,7 +2,6 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
@@ -79,15 +78,5 @@ public record MergeConflictView(String part, String newest, String mine) {
         mergeConflict.mine().isEmpty() || !differ
             ? formatter.value(mergeConflict.mine())
             : userSentences);
-  }
-
-  /**
-   * Makes a merge conflict a result, so that a form can show both sides instead of the usual error.
-   * Nothing was saved if the result has clashes.
-   */
-  static Outcome<DraftView> conflictAsResult(Outcome<DraftView> outcome) {
-    return outcome instanceof Outcome.Changed<DraftView> changed
-        ? new Outcome.Done<>(changed.current())
-        : outcome;
   }
 }

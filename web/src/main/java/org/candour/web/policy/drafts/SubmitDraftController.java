@@ -41,7 +41,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftLoader;
-import org.candour.web.policy.parts.DraftReviewer;
+import org.candour.web.policy.parts.DraftReviewForm;
 import org.candour.web.policy.parts.OpenDraft;
 import org.candour.web.policy.parts.QuestionView;
 
@@ -61,7 +61,7 @@ public class SubmitDraftController extends AbstractController {
   @Inject VersionService versionService;
   @Inject DraftService draftService;
   @Inject DraftLoader drafts;
-  @Inject DraftReviewer reviewer;
+  @Inject DraftReviewForm reviewer;
 
   @GET
   @RateLimited(RateLimit.POLICY)
@@ -94,10 +94,10 @@ public class SubmitDraftController extends AbstractController {
     OpenDraft open = open();
     DraftRow draft = open.draft().draft();
     int seen = DraftRevisionToken.parse(data.text("revision"), draft);
-    DraftReviewer.Answered answered =
+    DraftReviewForm.Answered answered =
         seen == draft.revision()
             ? reviewer.answer(open, data, true)
-            : new DraftReviewer.Answered(open.draft().policy(), Map.of());
+            : new DraftReviewForm.Answered(open.draft().policy(), Map.of());
     if (!answered.errors().isEmpty()) {
       return rejectAnswers(open, data, answered.errors());
     }
@@ -125,7 +125,7 @@ public class SubmitDraftController extends AbstractController {
   }
 
   private Response rejectAnswers(OpenDraft open, FormData data, Map<String, String> answerErrors) {
-    DraftReviewer.View review = reviewer.view(open, data, answerErrors);
+    DraftReviewForm.View review = reviewer.view(open, data, answerErrors);
     List<FieldError> errors = new ArrayList<>(QuestionView.errors(review.questions()));
     FROM.error(data).ifPresent(errors::add);
     SUMMARY.error(data).ifPresent(errors::add);
@@ -196,7 +196,7 @@ public class SubmitDraftController extends AbstractController {
         .collect(Collectors.toSet());
   }
 
-  private FormPage page(OpenDraft open, DraftReviewer.View review) {
+  private FormPage page(OpenDraft open, DraftReviewForm.View review) {
     Caller caller = open.caller();
     DraftView draft = open.draft();
     return new FormPage(

@@ -11,7 +11,7 @@ import org.candour.config.published.DraftPolicies;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.policy.DraftRevisionToken;
-import org.candour.web.policy.parts.DraftReviewer;
+import org.candour.web.policy.parts.DraftReviewForm;
 
 /**
  * View model of the form that sends a draft for approval.
@@ -38,7 +38,7 @@ public record SubmitDraftPage(
     int withdrawn,
     List<RevertingVersionView> undoing,
     List<SentenceChangeView> changes,
-    DraftReviewer.View review) {
+    DraftReviewForm.View review) {
   /** The id of the link to the draft's checks page. */
   static final String CHECKS = "checks";
 
@@ -49,7 +49,7 @@ public record SubmitDraftPage(
       boolean unchanged,
       List<ChangedSentence> changes,
       List<RevertingVersion> undoing,
-      DraftReviewer.View review,
+      DraftReviewForm.View review,
       LocalDate earliest) {
     return new SubmitDraftPage(
         PolicyUrls.draft(caller) + "/proposal",

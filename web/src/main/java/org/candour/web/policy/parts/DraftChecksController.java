@@ -29,7 +29,7 @@ import org.candour.web.common.form.FormPage;
 public class DraftChecksController extends AbstractController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject DraftReviewer reviewer;
+  @Inject DraftReviewForm reviewer;
   @Inject VersionService versionService;
 
   @GET
@@ -52,9 +52,9 @@ public class DraftChecksController extends AbstractController {
                       "",
                       "The draft has changed since you opened this page. Check the questions and answer again")));
     }
-    DraftReviewer.Answered answered = reviewer.answer(draft, formData, false);
+    DraftReviewForm.Answered answered = reviewer.answer(draft, formData, false);
     if (!answered.errors().isEmpty()) {
-      DraftReviewer.View review = reviewer.view(draft, formData, answered.errors());
+      DraftReviewForm.View review = reviewer.view(draft, formData, answered.errors());
       return FormFlow.of(form -> page(draft, review))
           .reject(formData, QuestionView.errors(review.questions()));
     }
@@ -105,7 +105,7 @@ public class DraftChecksController extends AbstractController {
         });
   }
 
-  private FormPage page(OpenDraft draft, DraftReviewer.View review) {
+  private FormPage page(OpenDraft draft, DraftReviewForm.View review) {
     List<Link> blockers = blockers(draft);
     if (review.needsTextEditor()) {
       blockers.add(

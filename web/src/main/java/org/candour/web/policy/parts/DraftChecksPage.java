@@ -20,12 +20,12 @@ public record DraftChecksPage(
     List<Link> blockers,
     List<ProblemView> frameworkErrors,
     List<ProblemView> warnings,
-    DraftReviewer.View review) {
+    DraftReviewForm.View review) {
 
   /** One problem, with a link to where it can be fixed. */
   public record ProblemView(String where, String message, String fix, String href) {}
 
-  static DraftChecksPage of(OpenDraft draft, List<Link> blockers, DraftReviewer.View review) {
+  static DraftChecksPage of(OpenDraft draft, List<Link> blockers, DraftReviewForm.View review) {
     FormErrorFormatter formatter = draft.plainChecks();
     return new DraftChecksPage(
         draft.url() + "/checks",

@@ -24,7 +24,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.policy.DraftAttempt;
 import org.candour.web.policy.DraftRevisionToken;
 
 /**
@@ -108,11 +107,9 @@ public class DraftSaver {
               draft.draft().draft().id(), seen, policy.text(), policy.examples());
       return flow.submit(
           data,
-          options -> DraftAttempt.of(draftService.execute(draft.caller().user(), command, options)),
-          attempt ->
-              attempt.conflicted()
-                  ? onConflict.apply(conflictErrors(draft, attempt.draft(), seen))
-                  : PageResponses.redirectTo(nextUrl.apply(attempt.draft().draft().revision())));
+          options -> draftService.execute(draft.caller().user(), command, options),
+          saved -> PageResponses.redirectTo(nextUrl.apply(saved.draft().revision())),
+          current -> onConflict.apply(conflictErrors(draft, current, seen)));
     }
 
     private SharedRule.Confined confined(String text) {

@@ -1,6 +1,6 @@
 package org.candour.web.reporting.periodreports;
 
-import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.periodreports.PeriodReportService;
@@ -185,19 +184,21 @@ public class PeriodReportController extends AbstractController {
     PeriodReportCommand command =
         new PeriodReportCommand.WriteSection(
             id, TEXT.find(data).orElse(""), numberOrZero(data.text("revision")));
-    Outcome<PeriodReportView> outcome =
-        periodReportService.execute(
-            user(), key, command, CommandOptions.now().confirmingMatches(data.matchReason()));
-    if (outcome instanceof Outcome.Changed<PeriodReportView> changed) {
-      String message =
-          "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
-      return FormFlow.of(form -> sectionPage(changed.current(), id, true))
-          .conflict(data, List.of(FieldError.input(TEXT.name(), message)));
-    }
     return FormFlow.of(form -> sectionPage(open(key), id, false))
         .refusals(
             reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList())
-        .submit(data, options -> outcome, url(key), FlashMessage.REPORT_SAVED);
+        .submit(
+            data,
+            options -> periodReportService.execute(user(), key, command, options),
+            saved -> PageResponses.redirectTo(url(key), FlashMessage.REPORT_SAVED),
+            current -> conflict(current, id, data));
+  }
+
+  private Response conflict(PeriodReportView current, String id, FormData data) {
+    String message =
+        "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
+    return FormFlow.of(form -> sectionPage(current, id, true))
+        .conflict(data, List.of(FieldError.input(TEXT.name(), message)));
   }
 
   private FormPage reportPage(PeriodReportView report, @Nullable String done) {

@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.ActionCommand;
@@ -20,7 +19,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -110,12 +108,7 @@ public class ActionsController extends AbstractController {
    * Derives an idempotency key for each case, so that submitting twice sends no second reminder.
    */
   private static CommandOptions forCase(CommandOptions options, String reference) {
-    return new CommandOptions(
-        EntryBasis.ACT,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        options.key().map(key -> key + "-" + reference));
+    return CommandOptions.now().withKey(options.key().map(key -> key + "-" + reference));
   }
 
   /** Shows all matching actions on one page, grouped by recommendation. */

@@ -1,8 +1,8 @@
 package org.candour.web.reviews.actions;
 
-import static org.candour.web.reviews.form.ReviewControls.optional;
-import static org.candour.web.reviews.form.ReviewControls.question;
-import static org.candour.web.reviews.form.ReviewControls.required;
+import static org.candour.web.common.form.QuestionControls.optional;
+import static org.candour.web.common.form.QuestionControls.question;
+import static org.candour.web.common.form.QuestionControls.required;
 
 import java.util.Arrays;
 import java.util.List;
@@ -18,9 +18,9 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
-import org.candour.web.reviews.form.ReviewControls;
+import org.candour.web.common.form.QuestionControls;
 
 /** The forms that book the check of an action's impact and record its result. */
 record ImpactCheckForms(CaseView view, ActionStatus action) {
@@ -51,7 +51,7 @@ record ImpactCheckForms(CaseView view, ActionStatus action) {
 
   ActionCommand.BookImpactCheck bookingCommand(FormData data) {
     return new ActionCommand.BookImpactCheck(
-        action.action(), ReviewControls.day(ON.get(data)).orElseThrow(), METHOD.get(data));
+        action.action(), QuestionControls.day(ON.get(data)).orElseThrow(), METHOD.get(data));
   }
 
   FormFlow resultFlow() {
@@ -65,7 +65,7 @@ record ImpactCheckForms(CaseView view, ActionStatus action) {
         action.action(),
         ImpactChecked.Result.valueOf(RESULT.get(data)),
         EVIDENCE.get(data),
-        NEXT.find(data).flatMap(ReviewControls::day));
+        NEXT.find(data).flatMap(QuestionControls::day));
   }
 
   private FormPage page(String template, String heading, String path) {

@@ -1,7 +1,7 @@
 package org.candour.web.reviews.actions;
 
-import static org.candour.web.reviews.form.ReviewControls.question;
-import static org.candour.web.reviews.form.ReviewControls.required;
+import static org.candour.web.common.form.QuestionControls.question;
+import static org.candour.web.common.form.QuestionControls.required;
 
 import java.util.List;
 import java.util.Map;
@@ -17,9 +17,9 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The form that sets an action's measure of success. */
 record MeasureForm(CaseView view, ActionStatus action) {

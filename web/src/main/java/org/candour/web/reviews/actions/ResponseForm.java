@@ -1,8 +1,8 @@
 package org.candour.web.reviews.actions;
 
-import static org.candour.web.reviews.form.ReviewControls.optional;
-import static org.candour.web.reviews.form.ReviewControls.question;
-import static org.candour.web.reviews.form.ReviewControls.required;
+import static org.candour.web.common.form.QuestionControls.optional;
+import static org.candour.web.common.form.QuestionControls.question;
+import static org.candour.web.common.form.QuestionControls.required;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,8 +20,8 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The form that records the partnership's response to a recommendation. */
 record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {

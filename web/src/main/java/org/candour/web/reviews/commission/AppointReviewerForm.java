@@ -1,9 +1,9 @@
 package org.candour.web.reviews.commission;
 
+import static org.candour.web.common.form.QuestionControls.question;
 import static org.candour.web.reviews.commission.CommissionControls.atAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.policyAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.requiredIf;
-import static org.candour.web.reviews.form.ReviewControls.question;
 
 import java.util.List;
 import org.candour.application.common.command.CommissionCommand;
@@ -16,10 +16,10 @@ import org.candour.engine.commission.Candidate;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The form that appoints a candidate as the reviewer. */
 record AppointReviewerForm(ReviewerSelection selection) {

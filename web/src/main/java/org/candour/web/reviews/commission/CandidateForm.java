@@ -1,12 +1,12 @@
 package org.candour.web.reviews.commission;
 
 import static org.candour.web.common.form.CommandOptionFields.OVERRIDE_REASON;
+import static org.candour.web.common.form.QuestionControls.question;
 import static org.candour.web.reviews.commission.CommissionControls.amount;
 import static org.candour.web.reviews.commission.CommissionControls.atAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.optional;
 import static org.candour.web.reviews.commission.CommissionControls.policyAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.required;
-import static org.candour.web.reviews.form.ReviewControls.question;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +22,10 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The form that adds a candidate, with their quote and their answers to the policy's criteria. */
 record CandidateForm(ReviewerSelection selection) {

@@ -13,14 +13,14 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.reviews.form.ReviewControls;
+import org.candour.web.common.form.QuestionControls;
 
 /** The controls of the reviewer tab, which are named like the policy's questions beside them. */
 final class CommissionControls {
   private CommissionControls() {}
 
   static Control<Value> optional(Field question) {
-    return ReviewControls.answer(FormAnswers.ANSWER + question.id(), question)
+    return QuestionControls.answer(FormAnswers.ANSWER + question.id(), question)
         .check(
             value -> !(value instanceof Value.Partly || value instanceof Value.NotKnown),
             "“" + question.label() + "” must be complete");
@@ -36,7 +36,7 @@ final class CommissionControls {
 
   /** A required amount of money, in pence. */
   static Control<Long> amount(String label) {
-    return required(ReviewControls.question("amount", label, FieldKind.MONEY))
+    return required(QuestionControls.question("amount", label, FieldKind.MONEY))
         .map(value -> ((Value.Money) value).pence());
   }
 

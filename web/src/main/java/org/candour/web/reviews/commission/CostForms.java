@@ -1,12 +1,12 @@
 package org.candour.web.reviews.commission;
 
 import static org.candour.web.common.form.CommandOptionFields.OVERRIDE_REASON;
+import static org.candour.web.common.form.QuestionControls.question;
 import static org.candour.web.reviews.commission.CommissionControls.amount;
 import static org.candour.web.reviews.commission.CommissionControls.atAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.optional;
 import static org.candour.web.reviews.commission.CommissionControls.required;
 import static org.candour.web.reviews.commission.CommissionControls.requiredIf;
-import static org.candour.web.reviews.form.ReviewControls.question;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +22,8 @@ import org.candour.engine.commission.Costs;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The forms that set a review's budget and record its costs. */
 record CostForms(ReviewerSelection selection) {

@@ -1,9 +1,9 @@
 package org.candour.web.reviews.commission;
 
 import static org.candour.web.common.form.CommandOptionFields.OVERRIDE_REASON;
+import static org.candour.web.common.form.QuestionControls.question;
 import static org.candour.web.reviews.commission.CommissionControls.atAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.required;
-import static org.candour.web.reviews.form.ReviewControls.question;
 
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.domain.criteria.Value;
@@ -12,8 +12,8 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The form that ends a reviewer's appointment. */
 record RemoveReviewerForm(ReviewerSelection selection) {

@@ -9,8 +9,8 @@ import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
-import org.candour.web.reviews.form.FormFrame;
-import org.candour.web.reviews.form.ReviewControls;
+import org.candour.web.common.form.FormFrame;
+import org.candour.web.common.form.QuestionControls;
 
 /**
  * The action that the query of the reviewer tab selects, and what it applies to.
@@ -32,7 +32,7 @@ record ReviewerSelection(
   }
 
   long sequence() {
-    return ReviewControls.numberOrZero(entry);
+    return QuestionControls.numberOrZero(entry);
   }
 
   Optional<Candidate> candidate() {

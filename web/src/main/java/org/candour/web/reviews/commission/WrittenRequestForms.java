@@ -1,10 +1,10 @@
 package org.candour.web.reviews.commission;
 
 import static org.candour.web.common.form.CommandOptionFields.OVERRIDE_REASON;
+import static org.candour.web.common.form.QuestionControls.question;
 import static org.candour.web.reviews.commission.CommissionControls.atAnswers;
 import static org.candour.web.reviews.commission.CommissionControls.optional;
 import static org.candour.web.reviews.commission.CommissionControls.required;
-import static org.candour.web.reviews.form.ReviewControls.question;
 
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.domain.criteria.Value;
@@ -13,9 +13,9 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
-import org.candour.web.reviews.form.ReviewControls;
+import org.candour.web.common.form.QuestionControls;
 
 /** The forms for a written request to the reviewer, and for their reply. */
 record WrittenRequestForms(ReviewerSelection selection) {
@@ -34,7 +34,7 @@ record WrittenRequestForms(ReviewerSelection selection) {
 
   CommissionCommand requestCommand(FormData data) {
     return new CommissionCommand.AskReviewer(
-        selection.review().id(), REQUEST.get(data), BY.find(data).flatMap(ReviewControls::day));
+        selection.review().id(), REQUEST.get(data), BY.find(data).flatMap(QuestionControls::day));
   }
 
   FormFlow replyFlow() {

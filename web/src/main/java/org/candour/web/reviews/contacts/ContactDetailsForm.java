@@ -12,11 +12,11 @@ import org.candour.engine.contacts.Contact;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormMerge;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The form that changes a person's contact details. It saves only what its user edited. */
 record ContactDetailsForm(ContactsView view, Contact person) {

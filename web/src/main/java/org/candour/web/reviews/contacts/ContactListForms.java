@@ -1,7 +1,7 @@
 package org.candour.web.reviews.contacts;
 
-import static org.candour.web.reviews.form.ReviewControls.question;
-import static org.candour.web.reviews.form.ReviewControls.required;
+import static org.candour.web.common.form.QuestionControls.question;
+import static org.candour.web.common.form.QuestionControls.required;
 
 import java.util.List;
 import org.candour.application.common.command.ContactCommand;
@@ -16,9 +16,9 @@ import org.candour.web.common.Page;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
-import org.candour.web.reviews.form.FormFrame;
 
 /** The forms that name the lead contact, add a practitioner and close a promise. */
 record ContactListForms(ContactsView view) {

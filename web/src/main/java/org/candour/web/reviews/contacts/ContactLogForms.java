@@ -1,8 +1,8 @@
 package org.candour.web.reviews.contacts;
 
-import static org.candour.web.reviews.form.ReviewControls.optional;
-import static org.candour.web.reviews.form.ReviewControls.question;
-import static org.candour.web.reviews.form.ReviewControls.required;
+import static org.candour.web.common.form.QuestionControls.optional;
+import static org.candour.web.common.form.QuestionControls.question;
+import static org.candour.web.common.form.QuestionControls.required;
 
 import java.util.List;
 import org.candour.application.common.command.ContactCommand;
@@ -17,9 +17,9 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.reviews.form.FormFrame;
-import org.candour.web.reviews.form.ReviewControls;
+import org.candour.web.common.form.QuestionControls;
 
 /** The forms that record a step, a note or a promise for one person. */
 record ContactLogForms(ContactsView view, Contact person) {
@@ -66,7 +66,7 @@ record ContactLogForms(ContactsView view, Contact person) {
 
   ContactCommand.MakePromise promiseCommand(FormData data) {
     return new ContactCommand.MakePromise(
-        person.id(), PROMISE.get(data), ReviewControls.day(BY.get(data)).orElseThrow());
+        person.id(), PROMISE.get(data), QuestionControls.day(BY.get(data)).orElseThrow());
   }
 
   String back() {

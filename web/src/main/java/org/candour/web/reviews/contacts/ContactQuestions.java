@@ -1,7 +1,7 @@
 package org.candour.web.reviews.contacts;
 
-import static org.candour.web.reviews.form.ReviewControls.optional;
-import static org.candour.web.reviews.form.ReviewControls.required;
+import static org.candour.web.common.form.QuestionControls.optional;
+import static org.candour.web.common.form.QuestionControls.required;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,9 +5,9 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.form.Option;
-import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.Step;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.CheckboxOptions;
 
 /**
  * View model of the form that chooses an edition's content.
@@ -24,12 +24,10 @@ public record PrepareReleasePage(
     List<Option> files,
     String attachHref,
     List<CorrectionGuide> guide,
-    List<Option> themes,
+    CheckboxOptions themes,
     boolean forAgencies,
     boolean needsReviewer,
     boolean correction) {
-  private static final int LONG_LIST = 12;
-  private static final int SHORT_LABEL = 50;
 
   static PrepareReleasePage of(PublicationView publication, ReleaseView release) {
     CaseView view = publication.caseView();
@@ -48,25 +46,10 @@ public record PrepareReleasePage(
         release.offered().stream().map(file -> fileOption(release, file)).toList(),
         acceptsAttachment ? PublicationUrls.attach(view, release) : "",
         CorrectionGuide.of(view, release),
-        publication.themes().offered(currentThemes).stream()
-            .map(theme -> new Option(theme.id(), label(theme)))
-            .toList(),
+        CheckboxOptions.ofThemes(publication.themes(), currentThemes),
         forAgencies,
         release.rules().namesReviewer(),
         correction);
-  }
-
-  /** Whether the themes are a long list of short labels, which fits in columns. */
-  public boolean themesInColumns() {
-    return themes.size() > LONG_LIST
-        && themes.stream().allMatch(theme -> theme.label().length() <= SHORT_LABEL);
-  }
-
-  private static String label(Theme theme) {
-    if (theme.retired()) {
-      return theme.name() + " (retired)";
-    }
-    return theme.priority() ? theme.name() + " (priority)" : theme.name();
   }
 
   private static Option fileOption(ReleaseView release, ReleaseView.OfferedFile offered) {

@@ -1,6 +1,6 @@
 package org.candour.web.reviews.publication;
 
-import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package org.candour.web.reviews.reports;
 
-import static org.candour.web.reviews.form.ReviewControls.numberOrZero;
+import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,8 +16,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportService;
@@ -150,15 +148,14 @@ public class ReportController extends AbstractController {
         data.is("do", "redraft") ? Optional.empty() : Optional.of(TEXT.find(data).orElse(""));
     ReportCommand command =
         new ReportCommand.SaveReportSection(review, id, text, numberOrZero(data.text(REVISION)));
-    Outcome<ReportView> outcome =
-        reportService.execute(user(), reference, command, CommandOptions.now());
-    if (outcome instanceof Outcome.Changed<ReportView> changed) {
-      return conflict(changed.current(), id, data);
-    }
     return FormFlow.of(form -> sectionPage(open(), id, false, null))
         .refusals(
             reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList())
-        .submit(data, options -> outcome, report -> afterSave(report, id, data.is("do", "next")));
+        .submit(
+            data,
+            options -> reportService.execute(user(), reference, command, options),
+            report -> afterSave(report, id, data.is("do", "next")),
+            current -> conflict(current, id, data));
   }
 
   /** Shows both versions. The form takes the latest revision, so that saving again succeeds. */

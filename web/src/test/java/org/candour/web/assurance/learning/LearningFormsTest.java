@@ -10,6 +10,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.learning.Themes;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.CheckboxOptions;
 import org.junit.jupiter.api.Test;
 
 class LearningFormsTest {

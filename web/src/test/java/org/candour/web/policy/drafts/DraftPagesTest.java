@@ -57,7 +57,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
-import org.candour.web.policy.parts.DraftReviewer;
+import org.candour.web.policy.parts.DraftReviewForm;
 import org.candour.web.policy.parts.QuestionView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -462,7 +462,7 @@ class DraftPagesTest {
             unchanged,
             CHANGES,
             UNDOING,
-            DraftReviewer.View.none(),
+            DraftReviewForm.View.none(),
             LondonTime.dayOf(NOW).plusDays(1)),
         errors);
   }
@@ -596,8 +596,8 @@ class DraftPagesTest {
             "Why?",
             "",
             false);
-    DraftReviewer.View review =
-        new DraftReviewer.View(
+    DraftReviewForm.View review =
+        new DraftReviewForm.View(
             ChangeSummary.none(),
             List.of(new QuestionView(1, question, "", "", "A & B", "")),
             0,

@@ -11,6 +11,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FormFrame;
 import org.candour.web.reviews.documents.DocumentPage;
 import org.candour.web.reviews.reports.ReportPage;
 import org.candour.web.reviews.reports.ReportSummary;

@@ -1,42 +1,21 @@
 package org.candour.web.common.form;
 
 import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.candour.application.common.command.Outcome;
 import org.candour.domain.rule.Reason;
 
-/**
- * Maps a command's outcome to a response. If the command failed, the form is shown again with the
- * user's input.
- */
-public final class OutcomePage {
-  private static final int REFUSED = 422;
-  private static final int CHANGED = 409;
+/** Why a submission was not carried out, in words for its sender. */
+public final class FailureReasons {
 
-  private OutcomePage() {}
+  private static final String SEND_AGAIN =
+      "Your answers are still here. Check them against the latest details and send them again.";
 
-  /**
-   * Returns the response for an outcome.
-   *
-   * @param onFailure shows the form again with the given status and reasons
-   */
-  public static <T> Response of(
-      Outcome<T> outcome,
-      Function<T, Response> onSuccess,
-      BiFunction<Integer, List<Reason>, Response> onFailure) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return onSuccess.apply(done.result());
-    }
-    return onFailure.apply(
-        outcome instanceof Outcome.Refused<T> ? REFUSED : CHANGED, refusalReasons(outcome));
-  }
+  private FailureReasons() {}
 
   /** Returns the reasons why a command was not executed, or none if it was. */
-  public static List<Reason> refusalReasons(Outcome<?> outcome) {
+  public static List<Reason> of(Outcome<?> outcome) {
     if (outcome instanceof Outcome.Done<?>) {
       return List.of();
     }
@@ -52,10 +31,15 @@ public final class OutcomePage {
     throw new NotFoundException();
   }
 
+  static Reason missingVersion() {
+    return stale(
+            "We could not check whether this page was up to date, so nothing has been saved yet.")
+        .withRemedy(SEND_AGAIN);
+  }
+
   private static Reason changed() {
     return stale("This changed while you had it open, so your answers have not been saved.")
-        .withRemedy(
-            "Your answers are still here. Check them against the latest details and send them again.");
+        .withRemedy(SEND_AGAIN);
   }
 
   private static Reason keyReused() {

@@ -19,7 +19,7 @@ import org.candour.web.policy.ChangeSummary;
 
 /** The form of a draft's review: shows its questions and reads the answers. */
 @ApplicationScoped
-public class DraftReviewer {
+public class DraftReviewForm {
   /** How long a page waits for the examples. Answering, which needs them, waits longer. */
   private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(15);
 

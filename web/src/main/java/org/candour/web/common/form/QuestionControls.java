@@ -1,4 +1,4 @@
-package org.candour.web.reviews.form;
+package org.candour.web.common.form;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -8,11 +8,10 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.time.EventTime;
-import org.candour.web.common.form.Control;
 
 /** Controls whose errors quote their question, as those of a framework's questions do. */
-public final class ReviewControls {
-  private ReviewControls() {}
+public final class QuestionControls {
+  private QuestionControls() {}
 
   public static Field question(String name, String label, FieldKind kind) {
     return new Field(name, label, Optional.empty(), kind, List.of(), true);

@@ -1,4 +1,4 @@
-package org.candour.web.assurance.learning;
+package org.candour.web.common.form;
 
 import java.util.List;
 import org.candour.domain.form.Option;
@@ -21,7 +21,7 @@ public record CheckboxOptions(List<Option> options) {
   }
 
   /** Returns a theme's name, and whether it is a priority or retired. */
-  static String label(Theme theme) {
+  public static String label(Theme theme) {
     if (theme.retired()) {
       return theme.name() + " (retired)";
     }

@@ -1,4 +1,4 @@
-package org.candour.web.reviews.form;
+package org.candour.web.common.form;
 
 /**
  * What surrounds a form that has a page to itself.
