@@ -182,7 +182,7 @@ class CaseAssessmentTest {
     @Test
     void is_owed_jointly_until_an_agency_is_named() {
       CaseScenario story = CaseScenario.referred();
-      assertEquals("each agency involved", story.due("returns", "NS-H-03").owesName());
+      assertEquals("each agency involved", story.due("returns", "NS-H-03").responsiblePartyName());
     }
 
     @Test
@@ -193,7 +193,7 @@ class CaseAssessmentTest {
       assertEquals(OPEN, story.step("returns").state());
       assertEquals(
           List.of("Northshire Council", "Northshire ICB"),
-          story.step("returns").due().stream().map(StepDeadline::owesName).toList());
+          story.step("returns").due().stream().map(StepDeadline::responsiblePartyName).toList());
       assertEquals(Map.of("police", "return"), story.step("returns").byAgency());
     }
 
@@ -231,7 +231,7 @@ class CaseAssessmentTest {
               .does(new AgencyEvent.AgenciesNamed("r1", Set.of("schools")));
 
       assertEquals(OPEN, story.step("returns").state());
-      assertEquals("Northshire Schools", story.due("returns", "NS-H-03").owesName());
+      assertEquals("Northshire Schools", story.due("returns", "NS-H-03").responsiblePartyName());
     }
   }
 

@@ -34,7 +34,7 @@ class CaseDeadlinesTest {
 
       assertEquals(Optional.of(day("Fri 6 Mar 2026")), due.day());
       assertEquals(StepDeadline.State.OPEN, due.state());
-      assertEquals("the Director", due.owesName());
+      assertEquals("the Director", due.responsiblePartyName());
       assertEquals(2, due.anchorSequence());
       assertEquals(
           "6 March 2026: 5 working days after 27 February 2026 (counted as day 0), not counting"
@@ -194,7 +194,7 @@ class CaseDeadlinesTest {
       assertEquals(1, story.flagged(EntryFlag.Kind.LATE).size());
       assertEquals(
           List.of("Northshire ICB"),
-          story.step("returns").due().stream().map(StepDeadline::owesName).toList());
+          story.step("returns").due().stream().map(StepDeadline::responsiblePartyName).toList());
       assertEquals(StepDeadline.State.OVERDUE, story.due("returns", "NS-H-03").state());
     }
 

@@ -70,7 +70,7 @@ class CaseLevelDutiesTest {
   }
 
   private static StepStatus duty(Assessment assessment, String id) {
-    return assessment.itself().orElseThrow().step(id).orElseThrow();
+    return assessment.caseDuties().orElseThrow().step(id).orElseThrow();
   }
 
   private static StepDeadline due(Assessment assessment, String id) {
@@ -120,7 +120,7 @@ class CaseLevelDutiesTest {
     void the_duties_of_the_version_it_was_opened_under() {
       Assessment assessment = second(referred, "Wed 3 Jun 2026 9:00").assessment();
       assertEquals(2, assessment.review("r2").orElseThrow().version());
-      assertEquals(1, assessment.itself().orElseThrow().version());
+      assertEquals(1, assessment.caseDuties().orElseThrow().version());
       assertEquals(Optional.of(day("Wed 4 Mar 2026")), due(assessment, "told").day());
     }
 
@@ -140,7 +140,7 @@ class CaseLevelDutiesTest {
 
     @Test
     void nothing_where_its_framework_says_nothing() {
-      assertEquals(Optional.empty(), CaseScenario.referred().assessment().itself());
+      assertEquals(Optional.empty(), CaseScenario.referred().assessment().caseDuties());
     }
   }
 
@@ -188,7 +188,9 @@ class CaseLevelDutiesTest {
     void it_offers_what_can_be_done() {
       assertEquals(
           List.of(Offer.Act.DO),
-          referred.assessment().itself().orElseThrow().offers().stream().map(Offer::act).toList());
+          referred.assessment().caseDuties().orElseThrow().offers().stream()
+              .map(Offer::act)
+              .toList());
     }
   }
 

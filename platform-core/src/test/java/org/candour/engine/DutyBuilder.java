@@ -23,7 +23,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.owner(),
             step.questions(),
             step.answers(),
-            step.tells()));
+            step.recipients()));
   }
 
   DutyBuilder asking(PathwayQuestion... questions) {
@@ -37,7 +37,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.owner(),
             List.of(questions),
             step.answers(),
-            step.tells()));
+            step.recipients()));
   }
 
   /** Copies the step so that it notifies these recipients. */
@@ -67,7 +67,7 @@ public record DutyBuilder(Step.Obligation step) {
         step.owner(),
         step.questions(),
         new Step.Obligation.Responses(step.answers(), step.involving(), true),
-        step.tells(),
+        step.recipients(),
         new Step.Obligation.Completion(
             step.byReferral(),
             Optional.empty(),
@@ -91,7 +91,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.owner(),
             step.questions(),
             options,
-            step.tells()));
+            step.recipients()));
   }
 
   /** Makes requesting the returns of the given step complete this one. Call it last. */
@@ -106,7 +106,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.owner(),
             step.questions(),
             new Step.Obligation.Responses(step.answers(), step.involving(), false),
-            step.tells(),
+            step.recipients(),
             new Step.Obligation.Completion(
                 step.byReferral(),
                 Optional.empty(),

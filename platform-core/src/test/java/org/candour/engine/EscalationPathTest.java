@@ -91,7 +91,7 @@ class EscalationPathTest {
       StepDeadline due = first.due("what-next", "NS-J-03");
 
       assertEquals(Optional.of(day("Wed 18 Mar 2026")), due.day());
-      assertEquals("the Director", due.owesName());
+      assertEquals("the Director", due.responsiblePartyName());
       assertEquals(StepDeadline.State.OPEN, due.state());
       assertTrue(
           due.message()

@@ -325,11 +325,11 @@ class EscalationToBodyTest {
   class Is_owed {
     @Test
     void by_that_body_and_no_longer_by_those_who_disagree() {
-      assertEquals("the Board", up.due("what-next", "NS-H-07").owesName());
+      assertEquals("the Board", up.due("what-next", "NS-H-07").responsiblePartyName());
       assertEquals("body:board", up.due("what-next", "NS-H-07").responsibleParty());
       assertEquals(
           "the Review Panel",
-          CaseScenario.referred().returned().due("what-next", "NS-H-07").owesName());
+          CaseScenario.referred().returned().due("what-next", "NS-H-07").responsiblePartyName());
     }
   }
 

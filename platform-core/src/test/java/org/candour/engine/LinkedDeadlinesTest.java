@@ -189,7 +189,7 @@ class LinkedDeadlinesTest {
           form.owner(),
           form.questions(),
           new Step.Obligation.Responses(form.answers(), Set.of(), false),
-          form.tells(),
+          form.recipients(),
           new Step.Obligation.Completion(
               true,
               Optional.empty(),

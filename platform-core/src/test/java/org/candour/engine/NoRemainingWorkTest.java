@@ -189,8 +189,8 @@ class NoRemainingWorkTest {
       assertEquals(List.of(), reported.assessment().reviews());
       assertEquals(
           List.of(3L),
-          reported.assessment().toLookAt().stream().map(WorkListItem::sequence).toList());
-      assertEquals(true, reported.assessment().toLookAt().get(0).referral());
+          reported.assessment().workList().stream().map(WorkListItem::sequence).toList());
+      assertEquals(true, reported.assessment().workList().get(0).referral());
     }
 
     @Test
@@ -201,7 +201,7 @@ class NoRemainingWorkTest {
               .does(
                   new ReviewEvent.ReviewOpened(
                       "r2", "rapid", "police", Map.of("summary", new Value.Text("A fall."))));
-      assertEquals(List.of(), anew.assessment().toLookAt());
+      assertEquals(List.of(), anew.assessment().workList());
       assertEquals(List.of(), anew.assessment().findings());
     }
 
@@ -213,7 +213,7 @@ class NoRemainingWorkTest {
               .does(
                   new ReviewEvent.CaseSetAside(
                       Optional.empty(), Map.of("reason", new Value.Text("Sent twice."))));
-      assertEquals(List.of(), closed.assessment().toLookAt());
+      assertEquals(List.of(), closed.assessment().workList());
     }
   }
 }

@@ -51,7 +51,7 @@ public final class NominatedGroupFixture {
     return new Framework(
         plain.edition(),
         plain.dayCounting(),
-        new Framework.Glossary(plain.words(), Map.of()),
+        new Framework.Glossary(plain.localTerms(), Map.of()),
         new Framework.Structure(
             plain.agencies(),
             posts(plain),

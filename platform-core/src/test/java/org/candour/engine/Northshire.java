@@ -224,7 +224,7 @@ public final class Northshire {
         plain.counting(),
         plain.assumedCounting(),
         region,
-        plain.words(),
+        plain.localTerms(),
         plain.agencies(),
         plain.posts(),
         plain.bodies(),
@@ -282,7 +282,7 @@ public final class Northshire {
         framework.rulebook(),
         new Framework.Administration(
             framework.access(),
-            framework.approving(),
+            framework.approvingPosts(),
             framework.reminders(),
             retention,
             LearningRules.DEFAULT));
@@ -372,7 +372,7 @@ public final class Northshire {
         new Framework.Procedures(f.facts(), f.reviews(), f.ofCase(), f.escalationPaths(), papers),
         f.rulebook(),
         new Framework.Administration(
-            access, f.approving(), f.reminders(), f.retention(), f.learning()));
+            access, f.approvingPosts(), f.reminders(), f.retention(), f.learning()));
   }
 
   private static <T> Map<String, T> byId(List<T> all, Function<T, String> id) {

@@ -286,7 +286,7 @@ class AppointmentRulesTest {
       assertEquals(Set.of(), says.appointers(ICB));
       assertEquals(Set.of(), says.appointers(new HoldsPost("reviewer")));
       assertEquals(Set.of(), says.appointers(new WorksFor("health")));
-      assertEquals(Set.of("leader"), says.appointing());
+      assertEquals(Set.of("leader"), says.appointingPosts());
     }
 
     @Test

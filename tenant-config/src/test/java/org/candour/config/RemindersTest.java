@@ -106,6 +106,6 @@ class RemindersTest {
     Framework framework = read(SmallFramework.with("tells: ministry", "tells: " + whom));
     Step.Obligation step =
         (Step.Obligation) framework.reviews().get("appraisal").step("notify").orElseThrow();
-    return step.tells().get(0);
+    return step.recipients().get(0);
   }
 }

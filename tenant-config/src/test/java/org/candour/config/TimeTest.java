@@ -322,7 +322,7 @@ class TimeTest {
           List.of("Case Panel up to 10 working days", "Director up to 20 working days"),
           extension
               .chain()
-              .map(e -> e.who() + " up to " + e.upTo().orElseThrow().displayText())
+              .map(e -> e.authorityNames() + " up to " + e.upTo().orElseThrow().displayText())
               .toList());
     }
 

@@ -398,7 +398,7 @@ public final class CasePageFixture {
       appointments.remove(appointments.size() - 1);
     }
     CaseView all = view();
-    return withTasksOf(clerk, all.theirs(), all);
+    return withTasksOf(clerk, all.assignedTasks(), all);
   }
 
   private CaseView withTasksOf(PersonId person, List<AssignedTask> theirs, CaseView all) {

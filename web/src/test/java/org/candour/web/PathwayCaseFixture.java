@@ -149,7 +149,7 @@ public final class PathwayCaseFixture {
         List.of(),
         Family.of(visible.journal(), visible.assessment().knownAt())
             .withFacts(visible.assessment().facts(), framework),
-        new CaseView.Restrictions(visible.unseen(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Restrictions(visible.hiddenSteps(), List.of(), Set.of(), List.of(), Set.of()),
         new CaseView.Permissions(
             List.copyOf(AssignedTask.all(visible.assessment())),
             List.of(),

@@ -24,7 +24,7 @@ public final class StepStatusFixtures {
   public static StepDeadline undated(StepDeadline due) {
     return new StepDeadline(
         due.requirement(),
-        StepDeadline.Party.of(due.responsibleParty(), due.owesName()),
+        StepDeadline.Party.of(due.responsibleParty(), due.responsiblePartyName()),
         StepDeadline.Basis.of(Optional.empty(), due.anchorSequence()),
         Optional.empty(),
         due.message(),

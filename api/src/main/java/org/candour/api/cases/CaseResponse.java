@@ -141,7 +141,7 @@ public record CaseResponse(
         assessment.about(),
         FactResponse.all(view.framework(), assessment.facts()),
         assessment.reviews().stream().map(review -> ReviewResponse.of(review, view)).toList(),
-        assessment.itself().map(ItselfResponse::of),
+        assessment.caseDuties().map(ItselfResponse::of),
         DueResponse.all(assessment.open()),
         assessment.findings().stream()
             .map(f -> new FindingToSee(f.sequence(), ReasonResponse.of(f.reason())))

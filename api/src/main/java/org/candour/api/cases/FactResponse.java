@@ -18,7 +18,7 @@ public record FactResponse(String id, String label, Value value, String words) {
 
   private static Optional<FactResponse> ifRecorded(Field field, Facts facts) {
     return facts
-        .said(field.id())
+        .recordedValue(field.id())
         .map(v -> new FactResponse(field.id(), field.label(), v, field.displayText(v)));
   }
 }

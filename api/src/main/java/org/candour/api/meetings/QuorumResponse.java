@@ -25,7 +25,7 @@ public record QuorumResponse(
             .map(
                 n ->
                     new NeedResponse(
-                        n.label(), n.needed(), n.here(), n.met(), n.metBy(), n.message()))
+                        n.label(), n.needed(), n.presentCount(), n.met(), n.metBy(), n.message()))
             .toList(),
         verdict.notCounted().stream()
             .map(n -> new NotCountedResponse(AttendeeResponse.of(n.attendee()), n.message()))

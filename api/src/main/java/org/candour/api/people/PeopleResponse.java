@@ -68,7 +68,7 @@ public record PeopleResponse(
           row.reference(),
           row.stepName(),
           row.rule(),
-          row.owesName(),
+          row.responsiblePartyName(),
           row.dueBefore(),
           row.unassignedReason().orElse(""));
     }

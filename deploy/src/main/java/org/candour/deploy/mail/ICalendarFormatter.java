@@ -43,7 +43,7 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
             "DTSTAMP:" + TIMESTAMP.format(Instant.now()),
             starts(meeting.startsAt()),
             ends(meeting.startsAt()),
-            "SUMMARY:" + escape(meeting.what()),
+            "SUMMARY:" + escape(meeting.title()),
             "DESCRIPTION:"
                 + escape(
                     (link.isEmpty() ? "" : "Join online: " + link + " ")

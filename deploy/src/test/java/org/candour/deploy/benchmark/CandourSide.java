@@ -112,7 +112,7 @@ final class CandourSide implements BenchmarkedEngine {
     CaseView view = casework.cases().view(WHO, id).orElseThrow();
     assertTrue(view.history().size() > ENTRIES);
     // these are computed lazily
-    assertTrue(view.theirs().size() > 0);
+    assertTrue(view.assignedTasks().size() > 0);
     assertTrue(
         view.assessment().all().stream()
                 .mapToInt(review -> review.offers().size() + review.tests().size())

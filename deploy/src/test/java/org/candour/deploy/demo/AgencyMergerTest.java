@@ -133,7 +133,9 @@ class AgencyMergerTest {
       assertThat(owed(casework, reference))
           .isNotEmpty()
           .allMatch(
-              due -> due.owesName().startsWith("Milton Keynes University Hospital (formerly"));
+              due ->
+                  due.responsiblePartyName()
+                      .startsWith("Milton Keynes University Hospital (formerly"));
       assertThat(casework.cases().view(TRUST, reference).orElseThrow().caller().agencies())
           .contains("mkuh");
       done(

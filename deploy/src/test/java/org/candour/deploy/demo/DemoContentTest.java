@@ -224,7 +224,7 @@ class DemoContentTest {
         packs.list(MANAGER, new PackTarget.OfMeeting(next.body(), next.meeting())).orElseThrow();
     assertEquals(1, all.packs().size());
     assertTrue(all.packs().get(0).pages() > 3, all.packs().toString());
-    assertEquals(0, all.fresh());
+    assertEquals(0, all.newParts());
   }
 
   @Test
@@ -267,11 +267,11 @@ class DemoContentTest {
   void finds_minutes_that_came_back_and_their_chair_has_others_to_confirm() {
     assertEquals(
         List.of(true),
-        casework.minutes().waiting(MANAGER).stream().map(MinutesView.Waiting::back).toList());
+        casework.minutes().waiting(MANAGER).stream().map(MinutesView.Waiting::returned).toList());
     assertEquals(
         List.of(false),
         casework.minutes().waiting(user("david-oyelaran")).stream()
-            .map(MinutesView.Waiting::back)
+            .map(MinutesView.Waiting::returned)
             .toList());
   }
 
@@ -291,7 +291,8 @@ class DemoContentTest {
   void finds_each_task_once_on_the_home_page() {
     List<List<Object>> tasks =
         casework.home().view(user("owen-pritchard")).orElseThrow().tasks().dated().stream()
-            .map(row -> List.<Object>of(row.reference(), row.stepName(), row.owesName()))
+            .map(
+                row -> List.<Object>of(row.reference(), row.stepName(), row.responsiblePartyName()))
             .toList();
 
     assertEquals(tasks.stream().distinct().toList(), tasks);

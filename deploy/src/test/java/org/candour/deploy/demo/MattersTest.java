@@ -81,7 +81,7 @@ class MattersTest {
     CaseView risk = done(openRisk(MANAGER, Map.of("title", new Value.Text("Zeppelin shortage"))));
 
     assertThat(risk.reference()).startsWith("RISK-2026-");
-    assertThat(risk.assessment().itself()).isEmpty();
+    assertThat(risk.assessment().caseDuties()).isEmpty();
     assertThat(risk.title()).doesNotContain("Zeppelin");
     assertThat(casework.lists().cases(MANAGER, "", 1).total()).isEqualTo(cases);
     assertThat(casework.home().view(MANAGER).orElseThrow().reviews().total()).isEqualTo(live);

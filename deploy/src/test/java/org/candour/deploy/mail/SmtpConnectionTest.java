@@ -178,7 +178,7 @@ class SmtpConnectionTest {
       assertEquals(method, read.getMethod().getValue());
       assertEquals("01kexwjwmvj7kbtrws5kzrqfh1@candour.example.org", event.getUid().getValue());
       assertEquals(sent.number(), event.getSequence().getValue());
-      assertEquals(sent.what(), event.getSummary().getValue());
+      assertEquals(sent.title(), event.getSummary().getValue());
       assertEquals(Date.from(STARTS.start()), event.getDateStart().getValue());
       assertEquals(Date.from(STARTS.start().plusSeconds(90 * 60)), event.getDateEnd().getValue());
       assertEquals(sent.details().link(), event.getLocation().getValue());

@@ -128,7 +128,7 @@ class WebhookDeliveryRunTest {
           Outcome.Refused.class,
           service(own, NOW, WebhookConfig.ssrfGuard("")).execute(WHO, tell, CommandOptions.now()));
       WebhooksView set = done(service(own, NOW, ALLOWING).execute(WHO, tell, CommandOptions.now()));
-      WebhookSecret first = set.made().orElseThrow().secret();
+      WebhookSecret first = set.newSecret().orElseThrow().secret();
       for (int i = 0; i < CASES; i++) {
         refer(own, i);
       }
@@ -141,7 +141,7 @@ class WebhookDeliveryRunTest {
                       WHO,
                       new WebhookCommand.RenewCallbackSecret(set.programs().get(0).webhookId()),
                       CommandOptions.now()))
-              .made()
+              .newSecret()
               .orElseThrow()
               .secret();
       Instant later = NOW.plus(Duration.ofHours(20));

@@ -193,7 +193,7 @@ public record CaseCommandHandler(CommandContext context) {
     String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
     List<JournalEntry> all = new ArrayList<>(admitted);
     all.set(0, admitted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
-    Assessment after = derived.after().called(reference);
+    Assessment after = derived.after().withReference(reference);
     ByteString head =
         writer.append(
             id, all, PartnershipData.StoredJournal.empty().head(), context.caller().framework());
@@ -231,10 +231,10 @@ public record CaseCommandHandler(CommandContext context) {
     }
     List<JournalEvent> events = toEvents(row, journal, command);
     JournalEvent event = events.get(0);
-    if (event instanceof DecisionEvent.Agreed agreed && agreed.said().isPresent()) {
+    if (event instanceof DecisionEvent.Agreed agreed && agreed.agreedEvent().isPresent()) {
       // the agreement of the last required member also records the body's decision
       Optional<UpdatedCase> together =
-          appendIfAccepted(row, journal, List.of(event, agreed.said().get()));
+          appendIfAccepted(row, journal, List.of(event, agreed.agreedEvent().get()));
       if (together.isPresent()) {
         return together.get();
       }

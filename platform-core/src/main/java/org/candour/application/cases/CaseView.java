@@ -112,7 +112,7 @@ public record CaseView(
     return restrictions.withheld();
   }
 
-  public Set<Long> partly() {
+  public Set<Long> redacted() {
     return restrictions.redacted();
   }
 
@@ -124,7 +124,7 @@ public record CaseView(
     return restrictions.limited();
   }
 
-  public List<AssignedTask> theirs() {
+  public List<AssignedTask> assignedTasks() {
     return permissions.assignedTasks();
   }
 
@@ -152,7 +152,7 @@ public record CaseView(
 
   /** Returns whether the offered action is assigned to the viewer. */
   public boolean isTheirs(String review, Offer offer) {
-    return theirs().contains(new AssignedTask(review, offer.step(), offer.act()));
+    return assignedTasks().contains(new AssignedTask(review, offer.step(), offer.act()));
   }
 
   /** Returns whether the viewer can only report the offered action, rather than take it. */

@@ -49,9 +49,9 @@ public record CaseViewBuilder(RequestContext request) {
     Assessment assessment = visible.assessment();
     CaseView.Restrictions restrictions =
         new CaseView.Restrictions(
-            visible.unseen(),
+            visible.hiddenSteps(),
             visible.withheld(),
-            visible.partly(),
+            visible.redactedSequences(),
             visible.toDeclare(),
             visible.limited());
     CaseView.Permissions permissions =
@@ -113,7 +113,7 @@ public record CaseViewBuilder(RequestContext request) {
 
   private static boolean isSeen(CaseView.MeetingLink link, VisibleCase visible) {
     return !visible.limited().contains(link.review())
-        && visible.unseen().stream()
+        && visible.hiddenSteps().stream()
             .noneMatch(u -> u.review().equals(link.review()) && u.step().id().equals(link.step()));
   }
 

@@ -54,7 +54,7 @@ public record PaperView(
     }
     List<PaperSource> drawn = Engine.paperSources(view.history(), review, paperStatus.paper(), now);
     boolean partly =
-        drawn.stream().anyMatch(paperSource -> view.partly().contains(paperSource.sequence()))
+        drawn.stream().anyMatch(paperSource -> view.redacted().contains(paperSource.sequence()))
             || view.unseen().stream()
                 .filter(unseen -> unseen.review().equals(review.review()))
                 .anyMatch(unseen -> paperStatus.paper().drawnFrom().contains(unseen.step().id()));

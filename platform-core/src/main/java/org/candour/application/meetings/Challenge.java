@@ -40,7 +40,7 @@ public record Challenge(long sequence, EventTime since, String text) {
    */
   public static boolean canAnswer(CaseView view) {
     return view.caller().canManageCases()
-        || view.theirs().stream()
+        || view.assignedTasks().stream()
             .anyMatch(task -> task.act() == Act.DECIDE || task.act() == Act.SETTLE_DISAGREEMENT);
   }
 

@@ -150,7 +150,7 @@ record MeetingViewBuilder(RequestContext request) {
     LoadedCase file = request.data().cases().load(item.caseId(), request.now());
     PersonId person = request.person();
     return !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty()
-        || Engine.visibleTo(file.caseFile(), file.assessment(), person).unseen().stream()
+        || Engine.visibleTo(file.caseFile(), file.assessment(), person).hiddenSteps().stream()
             .anyMatch(u -> u.review().equals(item.review()) && u.step().id().equals(item.step()));
   }
 

@@ -90,6 +90,6 @@ public record PeopleViewBuilder(RequestContext request) {
 
   private boolean manages() {
     return request.caller().inBusinessUnit()
-        || request.caller().framework().appointing().stream().anyMatch(posts()::contains);
+        || request.caller().framework().appointingPosts().stream().anyMatch(posts()::contains);
   }
 }

@@ -22,7 +22,7 @@ public record PolicyApprovers(RequestContext request) {
    * may not approve their own changes.
    */
   boolean isApprover() {
-    Set<String> posts = request.caller().framework().approving();
+    Set<String> posts = request.caller().framework().approvingPosts();
     return posts.isEmpty()
         ? request.caller().inBusinessUnit()
         : request
@@ -38,7 +38,7 @@ public record PolicyApprovers(RequestContext request) {
   List<PersonId> eligible(Set<PersonId> writers) {
     Framework current = request.caller().framework();
     Set<String> posts =
-        current.approving().isEmpty() ? current.businessUnitPosts() : current.approving();
+        current.approvingPosts().isEmpty() ? current.businessUnitPosts() : current.approvingPosts();
     LocalDate today = LondonTime.dayOf(request.now());
     Appointments appointments = request.data().appointments().at(request.now());
     return posts.stream()
@@ -50,7 +50,8 @@ public record PolicyApprovers(RequestContext request) {
 
   /** Returns the advice shown when no eligible approver remains under the version in force. */
   public static String noApproverMessage(Framework current) {
-    List<String> posts = current.approving().stream().map(current.register()::postName).toList();
+    List<String> posts =
+        current.approvingPosts().stream().map(current.register()::postName).toList();
     return posts.isEmpty()
         ? "No one can approve this version because everyone in the business unit has"
             + " edited it. Add another person to the business unit to approve it. If you"

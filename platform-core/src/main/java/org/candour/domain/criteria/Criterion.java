@@ -338,7 +338,7 @@ public sealed interface Criterion {
     public Finding evaluate(Facts facts) {
       String message = label.orElseGet(this::condition);
       // Figures are supplied only for a review in a case, not when a policy is checked.
-      if (facts.said(figure.fact()).isEmpty()) {
+      if (facts.recordedValue(figure.fact()).isEmpty()) {
         return new Finding(message, Answer.NOT_KNOWN, List.of());
       }
       Optional<Long> bound =

@@ -28,7 +28,7 @@ public record Facts(Map<String, Value> values) {
   }
 
   /** Returns the value as recorded, or empty if the fact has not been answered. */
-  public Optional<Value> said(String fact) {
+  public Optional<Value> recordedValue(String fact) {
     return Optional.ofNullable(values.get(fact));
   }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** The answer to a question that lists cases: their references, as one line of text. */
 public final class CaseReferences {
-  private static final int MOST = 100;
+  private static final int MAX_REFERENCES = 100;
   private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
   private static final Pattern REFERENCE = Pattern.compile("[!-~]{1,40}-\\d{4}-\\d{4,9}");
 
@@ -24,7 +24,7 @@ public final class CaseReferences {
 
   static boolean isValid(String text) {
     List<String> references = in(text);
-    return references.size() <= MOST
+    return references.size() <= MAX_REFERENCES
         && Set.copyOf(references).size() == references.size()
         && references.stream().allMatch(REFERENCE.asMatchPredicate());
   }

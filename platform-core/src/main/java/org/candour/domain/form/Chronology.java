@@ -20,7 +20,7 @@ import org.candour.domain.rule.Plural;
  */
 public final class Chronology {
   /** The maximum number of entries in one chronology. */
-  public static final int MOST = 5_000;
+  public static final int MAX_ENTRIES = 5_000;
 
   public static final String DAY = "day";
   public static final String TIME = "time";
@@ -73,7 +73,7 @@ public final class Chronology {
         false,
         parts(columns),
         false,
-        MOST,
+        MAX_ENTRIES,
         Optional.empty(),
         FactRules.NONE);
   }

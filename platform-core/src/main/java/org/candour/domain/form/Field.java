@@ -19,7 +19,7 @@ import org.candour.domain.time.LondonTime;
  * @param none the label of an explicit "none"; empty if that is not a valid answer
  * @param open whether a bare yes or no is rejected
  * @param parts the sub-questions for each member of a group; empty for other kinds
- * @param ahead whether a date fact may be in the future
+ * @param allowsFuture whether a date fact may be in the future
  * @param maxRows the maximum number of group members in one answer
  * @param notBefore the fact whose date must not be later than this one
  */
@@ -33,16 +33,16 @@ public record Field(
     Optional<String> none,
     boolean open,
     List<GroupSubfield> parts,
-    boolean ahead,
+    boolean allowsFuture,
     int maxRows,
     Optional<String> notBefore,
     FactRules factRules) {
 
   /** The default maximum number of group members in one answer. */
-  public static final int MOST = 20;
+  public static final int DEFAULT_MAX_ROWS = 20;
 
   /** The highest maximum a framework may set, because a page renders inputs for every member. */
-  public static final int MOST_EVER = 99;
+  public static final int HIGHEST_MAX_ROWS = 99;
 
   public Field {
     options = List.copyOf(options);
@@ -64,7 +64,7 @@ public record Field(
     this(id, label, hint, kind, options, personal, Optional.empty(), false, List.of(), false);
   }
 
-  /** Creates a field whose groups have at most {@link #MOST} members. */
+  /** Creates a field whose groups have at most {@link #DEFAULT_MAX_ROWS} members. */
   public Field(
       String id,
       String label,
@@ -75,7 +75,7 @@ public record Field(
       Optional<String> none,
       boolean open,
       List<GroupSubfield> parts,
-      boolean ahead) {
+      boolean allowsFuture) {
     this(
         id,
         label,
@@ -86,8 +86,8 @@ public record Field(
         none,
         open,
         parts,
-        ahead,
-        MOST,
+        allowsFuture,
+        DEFAULT_MAX_ROWS,
         Optional.empty(),
         FactRules.NONE);
   }
@@ -102,7 +102,18 @@ public record Field(
   /** Returns a copy with this maximum number of group members. */
   public Field upTo(int members) {
     return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, ahead, members, notBefore,
+        id,
+        label,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        allowsFuture,
+        members,
+        notBefore,
         factRules);
   }
 
@@ -118,7 +129,7 @@ public record Field(
         none,
         open,
         parts,
-        ahead,
+        allowsFuture,
         maxRows,
         notBefore,
         factRules);
@@ -136,7 +147,7 @@ public record Field(
         none,
         open,
         parts,
-        ahead,
+        allowsFuture,
         maxRows,
         Optional.of(fact),
         factRules);
@@ -145,13 +156,24 @@ public record Field(
   /** Returns a copy with these rules for changing the fact. */
   public Field with(FactRules rules) {
     return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, ahead, maxRows, notBefore,
+        id,
+        label,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        allowsFuture,
+        maxRows,
+        notBefore,
         rules);
   }
 
   /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */
   public Optional<Reason> validateNotInFuture(Value value, Instant now) {
-    return ahead
+    return allowsFuture
         ? Optional.empty()
         : value
             .moment()
@@ -182,7 +204,7 @@ public record Field(
           : Optional.of(Reason.input(id, "“" + label + "” cannot be answered with “none”."));
     }
     if (!accepts(otherValue)) {
-      return Optional.of(Reason.input(id, "“" + label + "” " + kind.asks(options)));
+      return Optional.of(Reason.input(id, "“" + label + "” " + kind.describeRequirement(options)));
     }
     return otherValue instanceof Value.Rows rows ? validate(rows) : rejectBareYesOrNo(otherValue);
   }

@@ -129,7 +129,7 @@ public enum FieldKind {
   }
 
   /** Says what an answer must look like, to follow the question in an error message. */
-  public String asks(List<Option> options) {
+  public String describeRequirement(List<Option> options) {
     return this == CHOICE
         ? options.stream()
             .map(Option::label)

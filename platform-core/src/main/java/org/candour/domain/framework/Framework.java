@@ -72,12 +72,12 @@ public record Framework(
   /**
    * The partnership's own wording.
    *
-   * @param words the partnership's own terms for shared concepts
+   * @param localTerms the partnership's own terms for shared concepts
    * @param tags the label of each tag used on agencies, posts and seats
    */
-  public record Glossary(Map<String, String> words, Map<String, String> tags) {
+  public record Glossary(Map<String, String> localTerms, Map<String, String> tags) {
     public Glossary {
-      words = PartsById.of(words);
+      localTerms = PartsById.of(localTerms);
       tags = PartsById.of(tags);
     }
   }
@@ -147,19 +147,19 @@ public record Framework(
    * The arrangements that apply across all cases.
    *
    * @param access the rules on access to cases
-   * @param approving the posts whose holders approve policy changes; empty if not set
+   * @param approvingPosts the posts whose holders approve policy changes; empty if not set
    * @param reminders when users are reminded of their tasks
    * @param retention how long records are retained
    * @param learning its themes and survey questions
    */
   public record Administration(
       CaseAccessRules access,
-      Set<String> approving,
+      Set<String> approvingPosts,
       ReminderSchedule reminders,
       RetentionRules retention,
       LearningRules learning) {
     public Administration {
-      approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
+      approvingPosts = Collections.unmodifiableSet(new LinkedHashSet<>(approvingPosts));
     }
   }
 
@@ -195,8 +195,8 @@ public record Framework(
     return dayCounting.bankHolidays();
   }
 
-  public Map<String, String> words() {
-    return glossary.words();
+  public Map<String, String> localTerms() {
+    return glossary.localTerms();
   }
 
   public Map<String, String> tags() {
@@ -259,8 +259,8 @@ public record Framework(
     return administration.access();
   }
 
-  public Set<String> approving() {
-    return administration.approving();
+  public Set<String> approvingPosts() {
+    return administration.approvingPosts();
   }
 
   public ReminderSchedule reminders() {
@@ -276,7 +276,7 @@ public record Framework(
   }
 
   /** Returns a copy with another version number and effective date. */
-  public Framework as(int number, LocalDate from) {
+  public Framework withVersion(int number, LocalDate from) {
     Edition other = new Edition(partnership(), name(), number, from, changes());
     return new Framework(
         other, dayCounting, glossary, structure, procedures, rulebook, administration);
@@ -518,7 +518,7 @@ public record Framework(
   }
 
   /** Returns all posts that the framework names as making appointments. */
-  public Set<String> appointing() {
+  public Set<String> appointingPosts() {
     return Stream.concat(
             posts().values().stream().map(Post::eligibility),
             bodies().values().stream()

@@ -103,7 +103,7 @@ public sealed interface AccessEvent extends JournalEvent {
      * Returns the event to record once enough members have approved. Empty for a grant without a
      * date.
      */
-    public Optional<JournalEvent> said() {
+    public Optional<JournalEvent> agreedEvent() {
       return switch (act) {
         case GIVE -> until.map(day -> new AccessGiven(person, day, answers));
         case REFUSE -> Optional.of(new AccessRefused(person, answers));

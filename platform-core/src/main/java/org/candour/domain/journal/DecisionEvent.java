@@ -195,7 +195,7 @@ public sealed interface DecisionEvent extends StepEvent {
      * Returns the event to record once enough members have approved. Empty for a grant without a
      * date.
      */
-    public Optional<JournalEvent> said() {
+    public Optional<JournalEvent> agreedEvent() {
       return switch (act) {
         case ENDORSE -> Optional.of(new EndorsementGiven(review, step, to, answers));
         case EXTEND -> until.map(day -> new Extended(review, step, to, day, answers));

@@ -15,7 +15,7 @@ import org.candour.domain.rule.Sentence;
 /** The themes of a partnership: the default list, as its policy has extended and changed it. */
 public final class Themes {
   /** The most themes that one finding, recommendation or publication can have. */
-  public static final int MOST = 10;
+  public static final int MAX_CHOSEN = 10;
 
   /** Stored records refer to these ids, so none may be changed or removed. */
   public static final Themes DEFAULT =
@@ -119,8 +119,9 @@ public final class Themes {
    */
   public List<Reason> validate(List<String> chosen, Collection<String> kept) {
     List<Reason> reasons = new ArrayList<>();
-    if (chosen.size() > MOST || Set.copyOf(chosen).size() < chosen.size()) {
-      reasons.add(Reason.input("themes", "Select no more than " + MOST + " themes, each once."));
+    if (chosen.size() > MAX_CHOSEN || Set.copyOf(chosen).size() < chosen.size()) {
+      reasons.add(
+          Reason.input("themes", "Select no more than " + MAX_CHOSEN + " themes, each once."));
     }
     for (String id : chosen) {
       if (kept.contains(id)) {

@@ -80,7 +80,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         owner() instanceof Owner.HolderOf
             || owner() instanceof Owner.OfBody
             || owner() instanceof Owner.ChairOf;
-    return named && duty.tells().isEmpty();
+    return named && duty.recipients().isEmpty();
   }
 
   /** Returns whether the step applies only while this figure meets a test. */
@@ -105,7 +105,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   }
 
   /** Returns the conditions that restrict individual parts of the step to certain cases. */
-  default Stream<Criterion> partly() {
+  default Stream<Criterion> partConditions() {
     return Stream.of(
             limits().stream().flatMap(limit -> limit.onlyWhen().stream()),
             guard().reasons().stream().flatMap(reason -> reason.onlyWhen().stream()),
@@ -116,7 +116,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   }
 
   /** Returns the step's recurrence, if any. */
-  default Optional<TimeLimitShape.Again> again() {
+  default Optional<TimeLimitShape.Again> recurrence() {
     for (TimeLimit limit : limits()) {
       if (limit.shape() instanceof TimeLimitShape.Again again) {
         return Optional.of(again);
@@ -128,7 +128,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /**
    * A duty that an owner must perform.
    *
-   * @param tells who is notified by it; empty if it is not a notice
+   * @param recipients who is notified by it; empty if it is not a notice
    */
   record Obligation(
       String id,
@@ -139,7 +139,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       Owner owner,
       List<PathwayQuestion> questions,
       Responses responses,
-      List<Owner> tells,
+      List<Owner> recipients,
       Completion completion,
       StepLabels labels)
       implements Step {
@@ -149,7 +149,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         questions = DefaultReturnQuestion.addIfMissing(questions, responses.answers());
       }
       questions = List.copyOf(questions);
-      tells = List.copyOf(tells);
+      recipients = List.copyOf(recipients);
     }
 
     /**
@@ -235,8 +235,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     }
 
     /** Returns the names of those notified. */
-    public List<String> told() {
-      return tells.stream().map(Owner::name).toList();
+    public List<String> recipientNames() {
+      return recipients.stream().map(Owner::name).toList();
     }
 
     /**
@@ -367,7 +367,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     }
 
     /** Returns the outcome implied by no response, or empty if the review waits. */
-    public Optional<EndorsementOutcome> silent() {
+    public Optional<EndorsementOutcome> deemedOutcome() {
       if (silence == NoResponseRule.AGREES) {
         return first(EndorsementOutcome.Effect.PASSES);
       }

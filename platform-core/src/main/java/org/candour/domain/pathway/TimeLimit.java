@@ -79,7 +79,7 @@ public record TimeLimit(
     }
 
     /** Returns the names of those who may extend, for display. */
-    public String who() {
+    public String authorityNames() {
       return by.stream().map(Owner::name).collect(Collectors.joining(" or "));
     }
   }

@@ -121,7 +121,7 @@ public sealed interface TimeLimitShape {
   }
 
   /** No fixed limit: the date is set case by case. */
-  record SetByCase(String says) implements TimeLimitShape {
+  record SetByCase(String explanation) implements TimeLimitShape {
     @Override
     public List<DeadlineAnchor> anchors() {
       return List.of();
@@ -134,7 +134,7 @@ public sealed interface TimeLimitShape {
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
-      return RuleDescription.of("The date is set for each case. " + says);
+      return RuleDescription.of("The date is set for each case. " + explanation);
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 public record QuorumRequirement(
     String label,
     int needed,
-    int here,
+    int presentCount,
     List<String> metBy,
     String message,
     String toMend,
@@ -23,6 +23,6 @@ public record QuorumRequirement(
   }
 
   public boolean met() {
-    return here >= needed;
+    return presentCount >= needed;
   }
 }

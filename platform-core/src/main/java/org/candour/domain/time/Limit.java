@@ -17,7 +17,7 @@ public sealed interface Limit
         UntilTime {
 
   /** The maximum count of any unit. */
-  int MOST = 10_000;
+  int MAX_AMOUNT = 10_000;
 
   /** Calculates the deadline from an anchor, using a working calendar. */
   DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar);

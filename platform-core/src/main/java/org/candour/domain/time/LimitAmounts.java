@@ -11,9 +11,9 @@ final class LimitAmounts {
   private LimitAmounts() {}
 
   static void check(int count, int least) {
-    if (count < least || count > Limit.MOST) {
+    if (count < least || count > Limit.MAX_AMOUNT) {
       throw new IllegalArgumentException(
-          "A limit must be between " + least + " and " + Limit.MOST + ", not " + count);
+          "A limit must be between " + least + " and " + Limit.MAX_AMOUNT + ", not " + count);
     }
   }
 

@@ -27,7 +27,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
   }
 
   private static boolean fits(int count) {
-    return count > 0 && count <= Limit.MOST / MIN_PERIODS;
+    return count > 0 && count <= Limit.MAX_AMOUNT / MIN_PERIODS;
   }
 
   /**
@@ -98,7 +98,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
    * Returns the most periods that fit within a limit's maximum, leaving room to calculate two more.
    */
   private int maxPeriods() {
-    return Limit.MOST / count() - 2;
+    return Limit.MAX_AMOUNT / count() - 2;
   }
 
   private int count() {

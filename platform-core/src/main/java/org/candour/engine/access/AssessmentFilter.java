@@ -75,8 +75,8 @@ record AssessmentFilter(
     return new Assessment(
         assessment.times(),
         assessment.details().withFacts(facts),
-        new Assessment.Pathways(reviews, assessment.itself().map(this::review)),
-        new Assessment.Concerns(findings, reader.audits() ? assessment.toLookAt() : List.of()),
+        new Assessment.Pathways(reviews, assessment.caseDuties().map(this::review)),
+        new Assessment.Concerns(findings, reader.audits() ? assessment.workList() : List.of()),
         plan);
   }
 

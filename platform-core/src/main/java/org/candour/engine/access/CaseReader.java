@@ -270,7 +270,7 @@ final class CaseReader {
 
   private boolean wasNotified(ReviewStatus review, Step step) {
     return step instanceof Step.Obligation notice
-        && notice.tells().stream()
+        && notice.recipients().stream()
             .anyMatch(
                 told -> new RecipientResolver(caseFile, assessment, review).includes(told, person));
   }

@@ -16,7 +16,7 @@ public final class ReportAccess {
   public static boolean mayRead(VisibleCase visible, ReviewStatus review) {
     return visible.toDeclare().isEmpty()
         && !visible.limited().contains(review.review())
-        && isUnrestricted(review, visible.papers(), visible.unseen());
+        && isUnrestricted(review, visible.papers(), visible.hiddenSteps());
   }
 
   /** Whether neither a paper's audience nor a blind step keeps the report from a full reader. */

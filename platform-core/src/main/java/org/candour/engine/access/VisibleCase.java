@@ -14,9 +14,9 @@ import org.candour.engine.validation.Journal;
  *
  * @param assessment the assessment without the hidden content
  * @param journal the entries without the hidden content
- * @param unseen the hidden steps, whether complete or not
+ * @param hiddenSteps the hidden steps, whether complete or not
  * @param withheld the reasons why answers are redacted from visible entries
- * @param partly the sequence numbers of the redacted entries
+ * @param redactedSequences the sequence numbers of the redacted entries
  * @param papers the papers of its reviews, including those the person may not see
  * @param toDeclare the declarations still to be made; until then only the case's existence and
  *     review types are shown
@@ -27,18 +27,18 @@ import org.candour.engine.validation.Journal;
 public record VisibleCase(
     Assessment assessment,
     Journal journal,
-    List<HiddenStep> unseen,
+    List<HiddenStep> hiddenSteps,
     List<Reason> withheld,
-    Set<Long> partly,
+    Set<Long> redactedSequences,
     List<PaperStatus> papers,
     List<CaseAccessRules.Declaration> toDeclare,
     Set<String> limited,
     Family family) {
   public VisibleCase {
 
-    unseen = List.copyOf(unseen);
+    hiddenSteps = List.copyOf(hiddenSteps);
     withheld = List.copyOf(withheld);
-    partly = Set.copyOf(partly);
+    redactedSequences = Set.copyOf(redactedSequences);
     papers = List.copyOf(papers);
     toDeclare = List.copyOf(toDeclare);
     limited = Set.copyOf(limited);

@@ -38,7 +38,7 @@ public record CaseActions(ActionPlan plan, Map<String, ReviewType> types) {
           .ifPresent(type -> types.put(review.id(), type));
     }
     index
-        .itself()
+        .caseDuties()
         .flatMap(itself -> caseFile.frameworks().version(itself.version()))
         .flatMap(Framework::ofCase)
         .filter(type -> types.values().stream().noneMatch(ReviewType::isMatter))

@@ -80,10 +80,10 @@ public record ActionStatus(
   /**
    * A progress report, or a response to one.
    *
-   * @param came the resulting state of the action
+   * @param resultingState the resulting state of the action
    */
   public record Update(
-      long sequence, EventTime when, PersonId by, State came, Optional<Value> text) {}
+      long sequence, EventTime when, PersonId by, State resultingState, Optional<Value> text) {}
 
   static ActionStatus of(long sequence, EventTime agreed, ActionAgreed actionAgreed) {
     return new ActionStatus(
@@ -162,7 +162,7 @@ public record ActionStatus(
         by,
         description,
         agreed,
-        update.came(),
+        update.resultingState(),
         more,
         impact,
         type,
@@ -230,7 +230,7 @@ public record ActionStatus(
     return state.isOpen()
         ? Optional.empty()
         : updates.stream()
-            .filter(update -> update.came().waits())
+            .filter(update -> update.resultingState().waits())
             .reduce((first, second) -> second);
   }
 

@@ -43,22 +43,22 @@ public record Assessment(
   /**
    * The status of each pathway that the case follows.
    *
-   * @param itself the duties of the case itself, independent of any review; empty if the framework
-   *     has none
+   * @param caseDuties the duties of the case itself, independent of any review; empty if the
+   *     framework has none
    */
-  public record Pathways(List<ReviewStatus> reviews, Optional<ReviewStatus> itself) {
+  public record Pathways(List<ReviewStatus> reviews, Optional<ReviewStatus> caseDuties) {
     public Pathways {
       reviews = List.copyOf(reviews);
     }
 
     private Pathways mapReviews(UnaryOperator<ReviewStatus> change) {
-      return new Pathways(reviews.stream().map(change).toList(), itself);
+      return new Pathways(reviews.stream().map(change).toList(), caseDuties);
     }
 
     private Pathways withNothingOwed(Reason reason) {
       return new Pathways(
           reviews.stream().map(review -> review.withNothingOwed(reason)).toList(),
-          itself.map(duties -> duties.withNothingOwed(reason)));
+          caseDuties.map(duties -> duties.withNothingOwed(reason)));
     }
   }
 
@@ -101,15 +101,15 @@ public record Assessment(
     return pathways.reviews();
   }
 
-  public Optional<ReviewStatus> itself() {
-    return pathways.itself();
+  public Optional<ReviewStatus> caseDuties() {
+    return pathways.caseDuties();
   }
 
   public List<Attention> findings() {
     return concerns.findings();
   }
 
-  public List<WorkListItem> toLookAt() {
+  public List<WorkListItem> workList() {
     return concerns.workList();
   }
 
@@ -134,11 +134,11 @@ public record Assessment(
    * until it has been dealt with.
    */
   public boolean concluded() {
-    return itself().stream()
+    return caseDuties().stream()
             .flatMap(review -> review.steps().stream())
             .noneMatch(s -> s.state() == StepStatus.State.OPEN)
         && reviews().stream().flatMap(r -> r.steps().stream()).allMatch(StepStatus::isDone)
-        && toLookAt().stream().noneMatch(WorkListItem::referral);
+        && workList().stream().noneMatch(WorkListItem::referral);
   }
 
   /**
@@ -162,7 +162,7 @@ public record Assessment(
   }
 
   /** Returns a copy with the case's final reference. */
-  public Assessment called(String given) {
+  public Assessment withReference(String given) {
     return new Assessment(
         times, new Details(Optional.of(given), facts(), mistake()), pathways, concerns, plan);
   }
@@ -184,7 +184,7 @@ public record Assessment(
 
   /** Returns every review, followed by the case itself if it has duties of its own. */
   public List<ReviewStatus> all() {
-    return Stream.concat(reviews().stream(), itself().stream()).toList();
+    return Stream.concat(reviews().stream(), caseDuties().stream()).toList();
   }
 
   /** Returns a copy that shows only which reviews exist. */

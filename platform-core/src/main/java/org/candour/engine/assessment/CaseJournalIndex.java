@@ -30,7 +30,7 @@ public final class CaseJournalIndex {
   private final Map<String, Long> factSequences = new HashMap<>();
   private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
   private Optional<String> reference = Optional.empty();
-  private Optional<ReviewJournalIndex> itself = Optional.empty();
+  private Optional<ReviewJournalIndex> caseDuties = Optional.empty();
 
   private @Nullable Contacts contacts;
   private @Nullable ActionPlan plan;
@@ -48,16 +48,16 @@ public final class CaseJournalIndex {
         .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
     if (event instanceof CaseOpened opened) {
       reference = Optional.of(opened.reference());
-      itself = Optional.of(ReviewJournalIndex.ofCase(known));
+      caseDuties = Optional.of(ReviewJournalIndex.ofCase(known));
     } else if (event instanceof FactsRecorded) {
       addFacts(event.answers(), known);
     } else if (event instanceof ReviewOpened opened) {
       if (reviews.isEmpty()) {
-        itself = itself.map(reviewJournalIndex -> reviewJournalIndex.referred(known));
+        caseDuties = caseDuties.map(reviewJournalIndex -> reviewJournalIndex.referred(known));
       }
       reviews.put(opened.review(), new ReviewJournalIndex(known, opened));
     } else if (event instanceof GoesByVersion version) {
-      itself.ifPresent(reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version()));
+      caseDuties.ifPresent(reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version()));
       version
           .reviews()
           .forEach(
@@ -99,12 +99,12 @@ public final class CaseJournalIndex {
 
   /** Finds a review, or the case itself. */
   public Optional<ReviewJournalIndex> review(String id) {
-    return id.equals(ReviewType.OF_CASE) ? itself : Optional.ofNullable(reviews.get(id));
+    return id.equals(ReviewType.OF_CASE) ? caseDuties : Optional.ofNullable(reviews.get(id));
   }
 
   /** Returns the record of the case's own duties, or empty before the case is opened. */
-  public Optional<ReviewJournalIndex> itself() {
-    return itself;
+  public Optional<ReviewJournalIndex> caseDuties() {
+    return caseDuties;
   }
 
   public List<ReviewJournalIndex> reviews() {

@@ -91,13 +91,13 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
     return type.steps().stream()
         .filter(Step.Endorsement.class::isInstance)
         .map(Step.Endorsement.class::cast)
-        .filter(endorsement -> endorsement.silent().isPresent());
+        .filter(endorsement -> endorsement.deemedOutcome().isPresent());
   }
 
   /** A deadline that passed before there was a decision to answer has no effect. */
   private Optional<DeemedAnswer> deemedAnswer(Step.Endorsement endorsement, StepReader steps) {
     StepStatus status = steps.of(endorsement.id());
-    EndorsementOutcome outcome = endorsement.silent().orElseThrow();
+    EndorsementOutcome outcome = endorsement.deemedOutcome().orElseThrow();
     boolean goesBack = outcome.effect() == EndorsementOutcome.Effect.RETURNS;
     if (status.state() != State.OPEN
         || (goesBack && endorsement.returnLimitReached(status.history().sentBack()))) {

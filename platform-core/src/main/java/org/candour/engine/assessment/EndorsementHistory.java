@@ -8,10 +8,10 @@ import org.candour.domain.time.EventTime;
  *
  * @param sentBack how many times the endorser has sent the decision back
  * @param silence the deemed answer, if there was no response in time and the framework defines one
- * @param instead when an endorser's answer replaced the decision
+ * @param replacedAt when an endorser's answer replaced the decision
  */
 public record EndorsementHistory(
-    int sentBack, Optional<DeemedAnswer> silence, Optional<EventTime> instead) {
+    int sentBack, Optional<DeemedAnswer> silence, Optional<EventTime> replacedAt) {
   /** Creates the history of an endorsement. */
   public EndorsementHistory(int sentBack, Optional<DeemedAnswer> silence) {
     this(sentBack, silence, Optional.empty());

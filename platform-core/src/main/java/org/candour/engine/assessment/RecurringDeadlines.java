@@ -69,13 +69,13 @@ record RecurringDeadlines(
       StepDeadline due, DeadlineCalculation on, StepDeadline.State state, String message) {
     return new StepDeadline(
         due.requirement(),
-        StepDeadline.Party.of(due.responsibleParty(), due.owesName()),
+        StepDeadline.Party.of(due.responsibleParty(), due.responsiblePartyName()),
         new StepDeadline.Basis(
             Optional.of(on),
             due.opens(),
             due.anchorSequence(),
             Optional.empty(),
-            due.barred(),
+            due.blackoutDays(),
             List.of()),
         Optional.of(on.tooLateFrom()),
         message + due.message(),

@@ -52,7 +52,7 @@ public record StepDeadline(
    * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time
    *     it identifies the occurrence
    * @param extendedFrom the due date before any extension
-   * @param barred the blackout days
+   * @param blackoutDays the blackout days
    * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
    */
   public record Basis(
@@ -60,7 +60,7 @@ public record StepDeadline(
       Optional<DeadlineCalculation> opens,
       long anchorSequence,
       Optional<LocalDate> extendedFrom,
-      Optional<BlackoutDays> barred,
+      Optional<BlackoutDays> blackoutDays,
       List<Clock> clocks) {
     public Basis {
       clocks = List.copyOf(clocks);
@@ -78,7 +78,7 @@ public record StepDeadline(
     }
 
     private Basis withoutClocks() {
-      return new Basis(calculation, opens, anchorSequence, extendedFrom, barred, List.of());
+      return new Basis(calculation, opens, anchorSequence, extendedFrom, blackoutDays, List.of());
     }
   }
 
@@ -127,7 +127,7 @@ public record StepDeadline(
     return party.code();
   }
 
-  public String owesName() {
+  public String responsiblePartyName() {
     return party.name();
   }
 
@@ -151,8 +151,8 @@ public record StepDeadline(
     return basis.extendedFrom();
   }
 
-  public Optional<BlackoutDays> barred() {
-    return basis.barred();
+  public Optional<BlackoutDays> blackoutDays() {
+    return basis.blackoutDays();
   }
 
   public List<Clock> clocks() {

@@ -115,7 +115,7 @@ public final class StepReader {
   private boolean recursIndefinitely(Step step) {
     return step instanceof Step.Obligation duty
         && !duty.items().reportsOnActions()
-        && duty.again()
+        && duty.recurrence()
             .map(again -> again.until().map(id -> of(id).isDone()).orElse(true))
             .orElse(false);
   }
@@ -231,8 +231,8 @@ public final class StepReader {
     if (StepItemsReader.handles(step)) {
       return items.status(step, recorded(step), () -> guarded(step));
     }
-    if (step instanceof Step.Obligation duty && duty.again().isPresent()) {
-      return recurringStatus(duty, duty.again().get());
+    if (step instanceof Step.Obligation duty && duty.recurrence().isPresent()) {
+      return recurringStatus(duty, duty.recurrence().get());
     }
     if (step instanceof Step.Obligation duty && !duty.guard().answered().isEmpty()) {
       return followUpStatus(duty);

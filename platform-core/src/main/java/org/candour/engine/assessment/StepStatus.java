@@ -202,7 +202,7 @@ public record StepStatus(
    * decision's own lateness depends on when it was first made.
    */
   Optional<EventTime> since() {
-    return history().instead().or(() -> met());
+    return history().replacedAt().or(() -> met());
   }
 
   /** Returns whether the step is met or not required. */

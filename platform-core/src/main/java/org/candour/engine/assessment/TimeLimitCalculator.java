@@ -229,7 +229,7 @@ record TimeLimitCalculator(
   }
 
   private static CalculatedLimit byCase(TimeLimitShape shape, Optional<LocalDate> set) {
-    String message = ((TimeLimitShape.SetByCase) shape).says();
+    String message = ((TimeLimitShape.SetByCase) shape).explanation();
     String now = set.map(day -> "Set for " + LondonTime.format(day) + ". ").orElse("");
     return new CalculatedLimit(Optional.empty(), Optional.empty(), now + message, 0);
   }

@@ -81,7 +81,7 @@ public final class AuditFields {
             false,
             Stream.of(parts).map(part -> new GroupSubfield(part, false)).toList(),
             false)
-        .upTo(Field.MOST_EVER);
+        .upTo(Field.HIGHEST_MAX_ROWS);
   }
 
   /** Returns the answers of an event that sets these questions and grades. */

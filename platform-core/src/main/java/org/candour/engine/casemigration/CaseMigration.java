@@ -66,7 +66,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
         .map(this::downgradeReason)
         .forEach(against::add);
     PendingDecisions pending = new PendingDecisions(caseFile, now);
-    Stream.concat(open(), now.itself().stream())
+    Stream.concat(open(), now.caseDuties().stream())
         .forEach(review -> against.addAll(pending.in(review)));
     open().forEach(review -> against.addAll(new VersionCompatibilityCheck(to, review).all()));
     return List.copyOf(against);
@@ -81,13 +81,13 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   }
 
   private boolean isOver() {
-    return open().findAny().isEmpty() && now.itself().filter(CaseMigration::isOpen).isEmpty();
+    return open().findAny().isEmpty() && now.caseDuties().filter(CaseMigration::isOpen).isEmpty();
   }
 
   /** Returns whether all open work already uses the target version. */
   private boolean isOnTargetVersion() {
     return open().allMatch(review -> review.version() == to.version())
-        && (caseVersion() == to.version() || (now.itself().isEmpty() && to.ofCase().isEmpty()));
+        && (caseVersion() == to.version() || (now.caseDuties().isEmpty() && to.ofCase().isEmpty()));
   }
 
   /** Returns the version used for the case's own duties, even if it has none. */

@@ -88,7 +88,7 @@ record AgreementValidator(
   }
 
   private void checkPreconditions() {
-    Optional<JournalEvent> event = agreement.said();
+    Optional<JournalEvent> event = agreement.agreedEvent();
     if (event.isEmpty()) {
       result.addViolation(Reason.input("until", "Enter the new due date."));
     } else if (event.get() instanceof EndorsementGiven endorsement) {

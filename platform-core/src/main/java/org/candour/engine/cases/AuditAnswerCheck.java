@@ -32,8 +32,10 @@ record AuditAnswerCheck(Audit audit, ValidationResult result) {
       Set.of("", "notknown", "unknown", "dontknow", "donotknow", "notsure", "na", "nk", "tbc");
 
   void checkQuestions(List<AuditQuestion> questions, List<String> grades) {
-    if (questions.isEmpty() || questions.size() > Field.MOST_EVER) {
-      refuse("questions", "An audit must have between 1 and " + Field.MOST_EVER + " questions.");
+    if (questions.isEmpty() || questions.size() > Field.HIGHEST_MAX_ROWS) {
+      refuse(
+          "questions",
+          "An audit must have between 1 and " + Field.HIGHEST_MAX_ROWS + " questions.");
     }
     Set<String> ids = new HashSet<>();
     Set<String> texts = new HashSet<>();

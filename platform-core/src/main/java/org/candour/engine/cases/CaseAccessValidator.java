@@ -193,11 +193,11 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void checkPreconditions(AnswerAgreed answerAgreed) {
     if (answerAgreed.act() == AnswerAgreed.Reply.END) {
       requireActiveGrant(answerAgreed.person());
-    } else if (answerAgreed.said().orElse(null) instanceof AccessGiven given) {
+    } else if (answerAgreed.agreedEvent().orElse(null) instanceof AccessGiven given) {
       checkPreconditions(given);
     } else {
       requirePendingRequest(answerAgreed.person());
-      if (answerAgreed.said().isEmpty()) {
+      if (answerAgreed.agreedEvent().isEmpty()) {
         result.addViolation(Reason.input("until", "Enter the date their access ends."));
       }
     }

@@ -49,7 +49,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
         new Assessment.Pathways(
             alone.stream().map(r -> r.blockedBy(blocks)).toList(),
             index
-                .itself()
+                .caseDuties()
                 .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone)));
     return assessment(index, pathways, Assessment.Concerns.NONE, ActionPlan.none());
   }
@@ -89,7 +89,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
         new Assessment.Pathways(
             reviews.stream().map(r -> withOffers(index, r, findings, blocks)).toList(),
             index
-                .itself()
+                .caseDuties()
                 .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone))
                 .map(review -> withOffers(index, review, findings, blocks)));
     Assessment.Concerns concerns =

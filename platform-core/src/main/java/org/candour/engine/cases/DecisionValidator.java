@@ -48,7 +48,7 @@ final class DecisionValidator {
     // Older API clients record the decision that an endorser has already substituted.
     boolean confirms =
         context.proposal().allowsGaps()
-            && status.history().instead().isPresent()
+            && status.history().replacedAt().isPresent()
             && status.outcome().equals(Optional.of(decisionMade.option()));
     if (!confirms) {
       requireOpen(step, status, context, result);

@@ -97,7 +97,7 @@ record EventOrderValidator(ReviewStatus review) {
           assessment.reviews().stream().findFirst().equals(assessment.review(opened.review()));
       Stream.concat(
               assessment.review(opened.review()).stream(),
-              first ? assessment.itself().stream() : Stream.empty())
+              first ? assessment.caseDuties().stream() : Stream.empty())
           .forEach(r -> result.addViolation(new EventOrderValidator(r).referralAfter(when.get())));
     } else if (!(event.get() instanceof Extended)) {
       ReviewStepKey.from(event.get())

@@ -294,7 +294,9 @@ final class ExtensionValidator {
       Optional<DeadlineCalculation> first,
       CaseContext context) {
     String authorities =
-        enough.stream().map(TimeLimit.Extension::who).collect(Collectors.joining(" or "));
+        enough.stream()
+            .map(TimeLimit.Extension::authorityNames)
+            .collect(Collectors.joining(" or "));
     boolean mayGrantLess = all.stream().flatMap(e -> e.by().stream()).anyMatch(context::holds);
     String message =
         mayGrantLess

@@ -22,7 +22,9 @@ record PeriodReportValidator(
               Reason.authority("Only the scrutineer can write this section.")
                   .withRemedy("Request it from them."));
         }
-      } else if (!status.requests().asks(context.proposal().by().person(), saved.section())) {
+      } else if (!status
+          .requests()
+          .isRequestedFrom(context.proposal().by().person(), saved.section())) {
         requireEditor();
       }
       result.addViolation(

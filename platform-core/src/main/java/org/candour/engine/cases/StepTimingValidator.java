@@ -93,7 +93,7 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
 
   /** Returns the refusal if the day is a blackout day. */
   static Optional<Reason> onBlackoutDay(StepDeadline due, EventTime when) {
-    return due.barred()
+    return due.blackoutDays()
         .filter(days -> days.holds(when.day()))
         .map(
             days ->

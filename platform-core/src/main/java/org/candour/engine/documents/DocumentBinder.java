@@ -117,7 +117,7 @@ public record DocumentBinder(Assessment assessment, Journal journal) {
       return Optional.of(done.answer().orElse(""));
     }
     return event instanceof DecisionEvent.Agreed agreed
-        ? agreed.said().flatMap(ReviewJournalIndex::outcomeOf)
+        ? agreed.agreedEvent().flatMap(ReviewJournalIndex::outcomeOf)
         : ReviewJournalIndex.outcomeOf(event);
   }
 

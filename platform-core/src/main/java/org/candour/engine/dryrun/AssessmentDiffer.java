@@ -231,7 +231,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
         review,
         both.is().stepName(),
         both.is().rule().id().value(),
-        both.is().owesName(),
+        both.is().responsiblePartyName(),
         switch (kind) {
           case LATER -> gapBetween(both.was(), both.is());
           case SOONER -> gapBetween(both.is(), both.was());

@@ -41,7 +41,7 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
   public static VersionTrial draft(FrameworkHistory frameworks, Framework draft) {
     int next = frameworks.versions().stream().mapToInt(Framework::version).max().orElse(0) + 1;
     Framework numbered =
-        draft.as(next, LocalDate.MAX).withOrganisations(frameworks.organisations());
+        draft.withVersion(next, LocalDate.MAX).withOrganisations(frameworks.organisations());
     List<Framework> all = new ArrayList<>(frameworks.versions());
     all.add(numbered);
     return published(new FrameworkHistory(all, frameworks.agencyWideUntil()), next);

@@ -91,7 +91,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
   }
 
   /** Whether a fact says that the subject has died. */
-  public static boolean saysDied(String fact, Value value) {
+  public static boolean indicatesDeath(String fact, Value value) {
     return value.equals(new Value.YesNo(true)) && DIED_FACT.matcher(fact).matches();
   }
 
@@ -107,7 +107,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     }
     CaseSubject.dateOfBirth(facts).ifPresent(born -> known.put(FamilyFields.BORN, born));
     known.put(FamilyFields.DIED_ON, facts.of(FamilyFields.DIED_ON));
-    if (facts.values().keySet().stream().anyMatch(id -> saysDied(id, facts.of(id)))) {
+    if (facts.values().keySet().stream().anyMatch(id -> indicatesDeath(id, facts.of(id)))) {
       known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
     }
     for (Field detail : FamilyFields.ofSubject()) {

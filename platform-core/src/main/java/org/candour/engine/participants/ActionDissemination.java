@@ -45,7 +45,7 @@ public record ActionDissemination(ReviewStatus review, ActionPlan plan) {
         .ifPresent(steps::add);
     return after(steps)
         .map(StepStatus::step)
-        .flatMap(step -> ((Step.Obligation) step).tells().stream())
+        .flatMap(step -> ((Step.Obligation) step).recipients().stream())
         .distinct()
         .toList();
   }
@@ -53,7 +53,7 @@ public record ActionDissemination(ReviewStatus review, ActionPlan plan) {
   private Stream<StepStatus> after(Collection<String> steps) {
     return review.steps().stream()
         .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
-        .filter(step -> step.step() instanceof Step.Obligation duty && !duty.tells().isEmpty())
+        .filter(step -> step.step() instanceof Step.Obligation duty && !duty.recipients().isEmpty())
         .filter(
             step ->
                 step.step()

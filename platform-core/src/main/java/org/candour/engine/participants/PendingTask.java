@@ -74,7 +74,8 @@ public record PendingTask(
                       review,
                       step,
                       new Owner.OfAgency(
-                          due.responsibleParty().substring(AGENCY.length()), due.owesName()),
+                          due.responsibleParty().substring(AGENCY.length()),
+                          due.responsiblePartyName()),
                       due.dueBefore()));
     }
     return step.due().stream()

@@ -154,7 +154,7 @@ record PeopleContext(
 
   /** Returns whether the holder of this post may make any appointment. */
   private boolean isAppointingPost(String post) {
-    return current.appointing().contains(post);
+    return current.appointingPosts().contains(post);
   }
 
   /**

@@ -162,7 +162,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
    * Approval needs a post named by the version in force or, if it names none, a business unit post.
    */
   private Optional<Reason> mayApprove() {
-    Set<String> posts = context.current().approving();
+    Set<String> posts = context.current().approvingPosts();
     if (posts.isEmpty()) {
       return context.isBusinessUnit()
           ? Optional.empty()

@@ -34,7 +34,7 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param names each person's latest name
  * @param addresses each person's latest work email address
- * @param reaches their other contact details
+ * @param contactDetailsByPerson their other contact details
  * @param invited the invitees, by provisional id
  * @param held every appointment in the order made, including ended, withdrawn and reserved ones
  * @param accountRequests accounts that needed confirmation to accept an invitation, oldest first
@@ -43,7 +43,7 @@ import org.candour.engine.validation.KnownEntry;
 public record Roster(
     Map<PersonId, Value> names,
     Map<PersonId, Value> addresses,
-    Map<PersonId, ContactDetails> reaches,
+    Map<PersonId, ContactDetails> contactDetailsByPerson,
     Map<PersonId, InvitedPerson> invited,
     List<AppointmentStatus> held,
     List<AccountRequest> accountRequests,
@@ -52,7 +52,7 @@ public record Roster(
     accountRequests = List.copyOf(accountRequests);
     names = Map.copyOf(names);
     addresses = Map.copyOf(addresses);
-    reaches = Map.copyOf(reaches);
+    contactDetailsByPerson = Map.copyOf(contactDetailsByPerson);
     invited = Map.copyOf(invited);
     held = List.copyOf(held);
   }
@@ -288,7 +288,8 @@ public record Roster(
 
   /** Returns a person's contact details, which are empty if none were recorded. */
   public ContactDetails contactDetails(PersonId person) {
-    return reaches.getOrDefault(person, new ContactDetails(Optional.empty(), Optional.empty()));
+    return contactDetailsByPerson.getOrDefault(
+        person, new ContactDetails(Optional.empty(), Optional.empty()));
   }
 
   /** Returns a person's email address, or empty if it is unknown or erased. */

@@ -121,7 +121,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
                         "Not before " + opens.displayText(),
                         Optional.empty(),
                         due.rule())),
-        due.barred().filter(days -> days.holds(today)).stream()
+        due.blackoutDays().filter(days -> days.holds(today)).stream()
             .map(
                 days ->
                     new Item(

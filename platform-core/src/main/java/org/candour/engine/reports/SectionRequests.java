@@ -31,7 +31,7 @@ public record SectionRequests(Map<String, JournalEntry> entries) {
         .map(entry -> (ReportEvent.ReportSectionRequested) entry.event());
   }
 
-  public boolean asks(PersonId person, String section) {
+  public boolean isRequestedFrom(PersonId person, String section) {
     return of(section).filter(request -> request.author().equals(person)).isPresent();
   }
 

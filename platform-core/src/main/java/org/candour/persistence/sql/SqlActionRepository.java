@@ -84,7 +84,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
     filter.agency().ifPresent(agency -> add(text, " and a.agency = ?", values, agency));
     filter.type().ifPresent(type -> add(text, " and a.kind = ?", values, type));
     filter.before().ifPresent(day -> add(text, " and a.last_day < ?", values, day));
-    if (filter.theirs()) {
+    if (filter.onlyAssignedToCaller()) {
       text.append(" and ").append(assignedToCaller(scope, values));
     }
     return text.toString();

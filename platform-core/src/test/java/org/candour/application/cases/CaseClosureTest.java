@@ -180,7 +180,9 @@ class CaseClosureTest {
     holder(db, DIRECTOR);
     assertEquals(
         List.of("Northshire Police"),
-        casework(db).lists().unassignedWork(user).stream().map(ListRows.WorkRow::owesName).toList(),
+        casework(db).lists().unassignedWork(user).stream()
+            .map(ListRows.WorkRow::responsiblePartyName)
+            .toList(),
         "nobody of the police is known here, and somebody is the director now");
     Appointment last =
         new Appointment(DIRECTOR, "council", new HoldsPost("director"), SINCE, Optional.empty());

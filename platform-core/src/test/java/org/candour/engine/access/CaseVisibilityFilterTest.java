@@ -123,8 +123,8 @@ public class CaseVisibilityFilterTest {
 
     @Test
     void nor_what_became_known_of_the_case_by_it() {
-      assertTrue(said.assessment().facts().said("places").isPresent());
-      assertTrue(police.assessment().facts().said("places").isEmpty());
+      assertTrue(said.assessment().facts().recordedValue("places").isPresent());
+      assertTrue(police.assessment().facts().recordedValue("places").isEmpty());
     }
 
     @Test
@@ -197,8 +197,8 @@ public class CaseVisibilityFilterTest {
           List.of(
               "“council-view” will be shown to you when both it and “police-view” have"
                   + " been recorded."),
-          police.unseen().stream().map(u -> u.why().message()).toList());
-      assertEquals("NS-V-01", police.unseen().get(0).why().rule().orElseThrow().id().value());
+          police.hiddenSteps().stream().map(u -> u.why().message()).toList());
+      assertEquals("NS-V-01", police.hiddenSteps().get(0).why().rule().orElseThrow().id().value());
     }
 
     @Test
@@ -216,7 +216,7 @@ public class CaseVisibilityFilterTest {
     void and_a_historical_view_hides_it_as_well() {
       VisibleCase before = seen(BOTH_ASKED, PeopleFixtures.INSPECTOR);
 
-      assertEquals(police.unseen(), before.unseen());
+      assertEquals(police.hiddenSteps(), before.hiddenSteps());
       assertEquals(steps(police), steps(before));
     }
   }

@@ -30,7 +30,7 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
           && !answers.without().contains(id)
           && !question.isExcusedBy(all)
           && question.unlessAnswered().filter(answers.without()::contains).isEmpty()) {
-        all.put(id, facts.said(id).orElseGet(() -> answer(question)));
+        all.put(id, facts.recordedValue(id).orElseGet(() -> answer(question)));
       }
     }
     return all;

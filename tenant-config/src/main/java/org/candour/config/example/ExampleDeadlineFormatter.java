@@ -29,7 +29,7 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
    */
   private Stream<StepDeadline> dues() {
     Stream<StepDeadline> ofCase =
-        run.status().itself().stream().map(ReviewStatus::due).flatMap(List::stream);
+        run.status().caseDuties().stream().map(ReviewStatus::due).flatMap(List::stream);
     return example.review().isEmpty() && run.framework().ofCase().isPresent()
         ? ofCase
         : Stream.concat(review().due().stream(), ofCase);

@@ -106,7 +106,7 @@ final class ExampleRun {
                 .reduce((instant, other) -> instant.isBefore(other) ? instant : other)
                 .orElse(FIRST_MORNING));
     return framework.inForceFrom().isAfter(first)
-        ? framework.as(framework.version(), first)
+        ? framework.withVersion(framework.version(), first)
         : framework;
   }
 
@@ -184,7 +184,7 @@ final class ExampleRun {
   /** Returns the status of a case duty, or of a step in the review of this type. */
   StepStatus step(String type, String step) {
     return status()
-        .itself()
+        .caseDuties()
         .flatMap(review -> review.step(step))
         .or(() -> status(type).step(step))
         .orElseThrow(() -> new InvalidExampleException("The review has no step “" + step + "”."));

@@ -52,7 +52,7 @@ record ExampleStepFormatter(ExampleRun run, Example example) {
 
   String state(String step) {
     return run.status()
-        .itself()
+        .caseDuties()
         .flatMap(review -> review.step(step))
         .or(() -> review().step(step))
         .map(s -> ExpectationComparison.label(s.state()))
@@ -115,7 +115,7 @@ record ExampleStepFormatter(ExampleRun run, Example example) {
         .flatMap(reviewType -> reviewType.step(step))
         .or(() -> type().step(step))
         .filter(Step.Obligation.class::isInstance)
-        .map(s -> (Set<String>) new LinkedHashSet<>(((Step.Obligation) s).told()))
+        .map(s -> (Set<String>) new LinkedHashSet<>(((Step.Obligation) s).recipientNames()))
         .orElse(ExpectationComparison.NONE);
   }
 }

@@ -248,7 +248,7 @@ final class ExpectationComparison {
   }
 
   private Set<String> unseen(String person) {
-    return run.visibleTo(person).unseen().stream()
+    return run.visibleTo(person).hiddenSteps().stream()
         .map(u -> u.step().id())
         .collect(Collectors.toSet());
   }

@@ -54,8 +54,8 @@ final class AppointingStepCheck implements SemanticChecks.Check {
     if (duty.byReferral()
         || duty.meetingTask().isPresent()
         || duty.requests().isPresent()
-        || duty.again().isPresent()
-        || !duty.tells().isEmpty()) {
+        || duty.recurrence().isPresent()
+        || !duty.recipients().isEmpty()) {
       return Optional.of("a task that repeats or is completed in another way");
     }
     return review

@@ -35,14 +35,14 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
     }
     boolean agrees = endorsement.silence() == NoResponseRule.AGREES;
     String message = "silence means: " + (agrees ? "agrees" : "refuses");
-    if (endorsement.silent().isEmpty()) {
+    if (endorsement.deemedOutcome().isEmpty()) {
       String none =
           agrees
               ? "no outcome that lets the review continue"
               : "no outcome that sends the decision back";
       return Stream.of(found(review, endorsement, "silence means", message, none));
     }
-    if (endorsement.silent().flatMap(EndorsementOutcome::instead).isPresent()) {
+    if (endorsement.deemedOutcome().flatMap(EndorsementOutcome::instead).isPresent()) {
       return Stream.of(found(review, endorsement, "silence means", message, "decides instead"));
     }
     return StepTraversal.deadlines(endorsement).findAny().isPresent()

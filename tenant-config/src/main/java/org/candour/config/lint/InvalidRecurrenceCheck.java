@@ -24,7 +24,7 @@ final class InvalidRecurrenceCheck implements SemanticChecks.Check {
             StepTraversal.limits(
                 step,
                 (number, limit) ->
-                    step.again().filter(again -> limit.shape().equals(again)).stream()
+                    step.recurrence().filter(again -> limit.shape().equals(again)).stream()
                         .flatMap(again -> findConflict(step, again.until()).stream())
                         .map(
                             why ->

@@ -38,7 +38,7 @@ final class MatterCheck implements SemanticChecks.Check {
     Map<String, String> prefixes = new HashMap<>();
     prefixes.put(
         framework
-            .words()
+            .localTerms()
             .getOrDefault("case reference", framework.partnership().value())
             .toUpperCase(Locale.ROOT),
         "cases");

@@ -47,7 +47,7 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
    */
   private static Stream<Violation> silent(ReviewType review, Step step) {
     return step instanceof Step.Endorsement endorsement
-        ? endorsement.silent().stream()
+        ? endorsement.deemedOutcome().stream()
             .filter(outcome -> !outcome.outcomeEffect().reopens().isEmpty())
             .map(
                 outcome ->

@@ -116,7 +116,7 @@ final class StepItemsCheck implements SemanticChecks.Check {
     if (review.isOfCase() && items.makesPlan()) {
       return Optional.of("case duties");
     }
-    if (step.again().isPresent() && !items.reportsOnActions()) {
+    if (step.recurrence().isPresent() && !items.reportsOnActions()) {
       return Optional.of("every");
     }
     // A list completes these steps without a form, so a compulsory question would never be asked.

@@ -99,7 +99,7 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
                 .flatMap(Criterion::factIds),
             options(step),
             step.questions().stream().flatMap(a -> a.each().stream()).map(Field::id),
-            step.partly().flatMap(Criterion::factIds),
+            step.partConditions().flatMap(Criterion::factIds),
             step.limits().stream()
                 .flatMap(limit -> limit.shape().anchors().stream())
                 .filter(DeadlineAnchor.FactDate.class::isInstance)

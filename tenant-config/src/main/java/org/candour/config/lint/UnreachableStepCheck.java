@@ -115,7 +115,7 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
         return;
       }
       if (before instanceof Step.Obligation
-          && before.again().isPresent()
+          && before.recurrence().isPresent()
           && !before.items().reportsOnActions()
           && !ends(step, before, all)) {
         return;
@@ -132,7 +132,7 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
      * is.
      */
     private boolean ends(Step step, Step again, Map<String, Set<String>> all) {
-      Optional<String> until = again.again().flatMap(TimeLimitShape.Again::until);
+      Optional<String> until = again.recurrence().flatMap(TimeLimitShape.Again::until);
       if (until.isEmpty()) {
         never.put(step.id(), "“" + again.name() + "” repeats indefinitely");
         return false;

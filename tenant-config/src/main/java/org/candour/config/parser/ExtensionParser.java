@@ -76,7 +76,7 @@ final class ExtensionParser {
       if (!usedUp && !grantsMore(turns.get(i - 1).upTo(), turn.upTo())) {
         context
             .frameworkErrors()
-            .add(items.items().get(i).location(), Kind.NEVER_NEEDED, turn.who());
+            .add(items.items().get(i).location(), Kind.NEVER_NEEDED, turn.authorityNames());
       }
     }
   }

@@ -82,7 +82,7 @@ final class FieldParser {
             .map(YamlNode.Text::text)
             .filter(text -> text.matches("[1-9][0-9]{0,2}"))
             .map(Integer::parseInt)
-            .filter(number -> number <= Field.MOST_EVER);
+            .filter(number -> number <= Field.HIGHEST_MAX_ROWS);
     if (declared.isPresent() && maximum.isEmpty()) {
       context
           .frameworkErrors()
@@ -90,9 +90,9 @@ final class FieldParser {
               declared.get().location(),
               Kind.BAD_VALUE,
               declared.get().text(),
-              "a whole number from 1 to " + Field.MOST_EVER);
+              "a whole number from 1 to " + Field.HIGHEST_MAX_ROWS);
     }
-    return maximum.orElse(Field.MOST);
+    return maximum.orElse(Field.DEFAULT_MAX_ROWS);
   }
 
   private GroupSubfield part(YamlSection section) {

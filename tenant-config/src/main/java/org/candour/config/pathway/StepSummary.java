@@ -119,7 +119,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   /** Returns those notified; empty if the step is not a notice. */
   public String notifies() {
     return step instanceof Step.Obligation duty
-        ? Sentence.capitalise(Sentence.and(duty.told()))
+        ? Sentence.capitalise(Sentence.and(duty.recipientNames()))
         : "";
   }
 

@@ -68,11 +68,13 @@ record GlossaryBuilder(FrameworkDisplayNames displayNames) {
   }
 
   private String approving() {
-    return framework().approving().isEmpty()
+    return framework().approvingPosts().isEmpty()
         ? "Not set, so any member of the business unit who did not write the changes"
         : "The "
             + Sentence.or(
-                framework().approving().stream().map(displayNames.register()::postName).toList())
+                framework().approvingPosts().stream()
+                    .map(displayNames.register()::postName)
+                    .toList())
             + ", provided that they did not write the changes";
   }
 
@@ -83,7 +85,7 @@ record GlossaryBuilder(FrameworkDisplayNames displayNames) {
   }
 
   private List<Term> ownWords() {
-    return framework().words().entrySet().stream()
+    return framework().localTerms().entrySet().stream()
         .map(e -> Term.of(Sentence.capitalise(e.getKey()), e.getValue(), "words." + e.getKey()))
         .toList();
   }

@@ -133,7 +133,7 @@ record QuestionDescriber(
         + " ("
         + answerType(field)
         + field.none().map(none -> ", or “" + none + "”").orElse("")
-        + (field.ahead() ? "; the date can be in the future" : "")
+        + (field.allowsFuture() ? "; the date can be in the future" : "")
         + (field.factRules().staysYes() ? "; only a correction can undo a yes" : "")
         + ")";
   }

@@ -271,11 +271,13 @@ final class StepChapterBuilder {
                           "It is completed by appointing a candidate as "
                               + displayNames.register().postName(post)
                               + ", for this review only. Its yes or no questions are asked about each candidate."));
-      if (!duty.tells().isEmpty()) {
+      if (!duty.recipients().isEmpty()) {
         clauses
             .forKey("tells")
             .addStatement(
-                rule, "Notifications", "This notifies " + Sentence.and(duty.told()) + ".");
+                rule,
+                "Notifications",
+                "This notifies " + Sentence.and(duty.recipientNames()) + ".");
       }
       type.mails(step.id())
           .notice()

@@ -38,7 +38,8 @@ public record DraftExampleRunner(
 
   /** Backdates a draft to {@code since}, or to before the examples start if that is earlier. */
   public static Framework backdated(Framework draft, LocalDate since) {
-    return draft.as(draft.version(), since.isAfter(BEFORE_EXAMPLES) ? BEFORE_EXAMPLES : since);
+    return draft.withVersion(
+        draft.version(), since.isAfter(BEFORE_EXAMPLES) ? BEFORE_EXAMPLES : since);
   }
 
   /** Parses the examples in a text. */

@@ -142,7 +142,7 @@ class DryRunForecastTest {
   private static CaseTrialResult migrate(
       Framework before, Framework draft, ExampleCase exampleCase) {
     int number = before.version() + 1;
-    Framework published = draft.as(number, LondonTime.dayOf(exampleCase.now()));
+    Framework published = draft.withVersion(number, LondonTime.dayOf(exampleCase.now()));
     CaseFile caseFile = exampleCase.caseFile();
     CaseFile today =
         new CaseFile(
@@ -150,7 +150,8 @@ class DryRunForecastTest {
             caseFile.journal(),
             new FrameworkHistory(
                 List.of(
-                    before.as(before.version(), published.inForceFrom().minusYears(9)), published)),
+                    before.withVersion(before.version(), published.inForceFrom().minusYears(9)),
+                    published)),
             caseFile.calendar(),
             caseFile.appointments());
     Assessment stood = Engine.assess(today, exampleCase.now(), exampleCase.now());

@@ -78,7 +78,7 @@ class EngineBenchmark {
                 + " (%,.0f to %,.0f), %.2f of the same without",
             with.journal().size(),
             ROWS,
-            ROWS / Field.MOST,
+            ROWS / Field.DEFAULT_MAX_ROWS,
             runs[1],
             runs[0],
             runs[2],

@@ -128,7 +128,7 @@ final class MiltonKeynesChildFixture {
    */
   static CaseDriver withChronology(int entries, int rows) {
     List<String> agencies =
-        IntStream.range(0, rows / Field.MOST).mapToObj(i -> "agency-" + i).toList();
+        IntStream.range(0, rows / Field.DEFAULT_MAX_ROWS).mapToObj(i -> "agency-" + i).toList();
     CaseDriver path =
         begun(referred(CaseDriver.of(chronicled(agencies))), agencies.toArray(String[]::new));
     for (String agency : agencies) {
@@ -145,7 +145,7 @@ final class MiltonKeynesChildFixture {
   }
 
   private static final Map<String, Value> CHRONOLOGY =
-      Map.of("chronology", new Value.Rows(Collections.nCopies(Field.MOST, event())));
+      Map.of("chronology", new Value.Rows(Collections.nCopies(Field.DEFAULT_MAX_ROWS, event())));
 
   private static Map<String, Value> event() {
     return Map.of("day", day("2025-11-03"), "event", text("Invented contact with the family."));

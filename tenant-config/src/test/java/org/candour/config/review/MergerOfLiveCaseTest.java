@@ -98,7 +98,7 @@ class MergerOfLiveCaseTest {
   void peopleActForBothOrganisationsFromTheDayOfTheMerger() {
     FrameworkHistory history =
         new FrameworkHistory(
-            List.of(BEFORE, parsed(MERGED).framework().orElseThrow().as(2, MERGER)));
+            List.of(BEFORE, parsed(MERGED).framework().orElseThrow().withVersion(2, MERGER)));
     PersonId nurse = new PersonId("nurse");
     PersonId lead = new PersonId("lead");
     HoldsSeat seat = new HoldsSeat("safeguarding-partners", "health");

@@ -67,7 +67,7 @@ public record AgencyRequestCard(
 
   public static AgencyRequestCard of(ReturnView request) {
     CaseView view = request.inCase();
-    ReturnLocator locator = request.at();
+    ReturnLocator locator = request.locator();
     Instant now = view.assessment().about();
     LocalDate today = LondonTime.dayOf(now);
     Optional<Instant> due =
@@ -99,7 +99,7 @@ public record AgencyRequestCard(
         request.text().orElse(""),
         Sentence.capitalise(Sentence.and(request.readers())),
         href,
-        request.saved().stream().anyMatch(ReturnView.Saved::says),
+        request.saved().stream().anyMatch(ReturnView.Saved::hasValue),
         duty.answers().stream()
             .filter(answer -> !duty.agreedFirst() && duty.needsNoDetails(answer.id()))
             .findFirst()

@@ -16,7 +16,8 @@ public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
   }
 
   /** One access, granted or refused. */
-  public record Row(String when, String name, String capacity, String what, boolean refused) {}
+  public record Row(
+      String when, String name, String capacity, String description, boolean refused) {}
 
   static CaseAccessLogPage of(CaseHeader head, ListRows.Page<ListRows.AccessLogRow> page) {
     return new CaseAccessLogPage(

@@ -48,9 +48,13 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
         .map(
             due ->
                 due.agency()
-                    .map(agency -> Sentence.capitalise(due.owesName()) + missingContact(agency))
+                    .map(
+                        agency ->
+                            Sentence.capitalise(due.responsiblePartyName())
+                                + missingContact(agency))
                     .orElse(
-                        "No one has been appointed for: " + Sentence.capitalise(due.owesName())))
+                        "No one has been appointed for: "
+                            + Sentence.capitalise(due.responsiblePartyName())))
         .distinct()
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
     if (!pages.withheldReasons().isEmpty()) {

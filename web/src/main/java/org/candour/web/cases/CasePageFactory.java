@@ -35,7 +35,7 @@ public record CasePageFactory(CaseView view) {
         view.assessment().reviews().stream()
             .map(r -> ReviewPanel.of(r, view, head.base(), now()))
             .toList(),
-        view.assessment().itself().stream()
+        view.assessment().caseDuties().stream()
             .map(r -> ReviewPanel.of(r, view, head.base(), now()))
             .filter(ReviewPanel::hasApplicableSteps)
             .toList(),

@@ -35,7 +35,7 @@ public record DeadlineView(
   static DeadlineView of(StepDeadline due, Instant now) {
     return new DeadlineView(
         due.stepName(),
-        responsibleParty(due, due.owesName()),
+        responsibleParty(due, due.responsiblePartyName()),
         due.unassignedReason().orElse(""),
         day(due),
         Badge.of(due, now),

@@ -20,7 +20,7 @@ public record KnownFactsPage(
     // The recorded facts, in the framework's order.
     List<Field> fields =
         view.framework().facts().values().stream()
-            .filter(field -> view.assessment().facts().said(field.id()).isPresent())
+            .filter(field -> view.assessment().facts().recordedValue(field.id()).isPresent())
             .toList();
     return new KnownFactsPage(
         head,

@@ -24,7 +24,7 @@ record Milestone(
         due.state() == StepDeadline.State.MET || due.state() == StepDeadline.State.MET_LATE;
     return new Milestone(
         due.stepName(),
-        DeadlineView.responsibleParty(due, due.owesName()),
+        DeadlineView.responsibleParty(due, due.responsiblePartyName()),
         Badge.of(due, now),
         due.calculation().map(r -> r.anchor().day()),
         due.opens().map(r -> r.day()),

@@ -44,7 +44,7 @@ public record BusinessPanel(
             .map(item -> line(view, item))
             .toList(),
         view.hidden(),
-        view.contributes() ? meeting + "/add-item" : "",
+        view.canContribute() ? meeting + "/add-item" : "",
         view.meetsInPublic() ? meeting + "/public" : "");
   }
 

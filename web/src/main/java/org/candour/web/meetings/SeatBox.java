@@ -31,7 +31,8 @@ public record SeatBox(String name, String look, String text) {
   private static SeatBox need(QuorumRequirement need) {
     String presence = need.met() ? "Present" : "Not present";
     String text =
-        Plural.choose(need.needed(), presence, need.here() + " of " + need.needed() + " present");
+        Plural.choose(
+            need.needed(), presence, need.presentCount() + " of " + need.needed() + " present");
     return new SeatBox(need.label(), need.met() ? "here" : "gone", text);
   }
 

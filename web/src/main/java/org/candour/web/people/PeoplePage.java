@@ -43,7 +43,7 @@ public record PeoplePage(
       String name, String href, List<Span> now, List<Span> later, List<Span> earlier) {}
 
   /** One appointment. */
-  public record Span(String what, String agency, String when) {}
+  public record Span(String role, String agency, String period) {}
 
   static PeoplePage of(PeopleView view, UncoveredWorkSection left, Caller caller) {
     List<Row> all =

@@ -36,8 +36,8 @@ public record UncoveredWorkSection(List<String> seats, List<Row> due) {
     return new Row(
         row.stepName(),
         base + (row.reference().isEmpty() ? Urls.of("work") : Urls.of("cases", row.reference())),
-        row.title().equals(row.owesName()) ? "" : row.title() + ". ",
-        row.owesName(),
+        row.title().equals(row.responsiblePartyName()) ? "" : row.title() + ". ",
+        row.responsiblePartyName(),
         LondonTime.format(Badge.lastDay(row.dueBefore())));
   }
 

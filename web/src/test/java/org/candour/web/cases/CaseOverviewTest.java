@@ -181,7 +181,7 @@ class CaseOverviewTest {
     return new Assessment(
         assessment.times(),
         assessment.details(),
-        new Assessment.Pathways(reviews, assessment.itself()),
+        new Assessment.Pathways(reviews, assessment.caseDuties()),
         Assessment.Concerns.NONE,
         ActionPlan.none());
   }

@@ -26,9 +26,9 @@ record PartialDateRestorer(Map<String, Value> stored) {
     if (view.sent().isPresent()) {
       for (JournalEntry entry : view.inCase().history()) {
         if (entry.event() instanceof ProgressEvent.StepDone done
-            && done.review().equals(view.at().review())
-            && done.step().equals(view.at().step())
-            && done.agency().orElse("").equals(view.at().agency())) {
+            && done.review().equals(view.locator().review())
+            && done.step().equals(view.locator().step())
+            && done.agency().orElse("").equals(view.locator().agency())) {
           stored.putAll(done.answers());
         }
       }

@@ -58,7 +58,7 @@ public class ReturnResource extends AbstractResource {
     TenantUser user = user();
     ReturnView before = requireReturn(user);
     ReturnCommand command =
-        ReturnCommandParser.read(json, before.at(), before.inCase().framework());
+        ReturnCommandParser.read(json, before.locator(), before.inCase().framework());
     CommandOptions options = commandOptions().parse(json);
     json.validate();
     String version = header(ApiVersionFallbacks.HEADER);

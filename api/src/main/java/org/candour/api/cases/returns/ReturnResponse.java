@@ -80,11 +80,11 @@ public record ReturnResponse(
 
   static ReturnResponse of(ReturnView view) {
     return new ReturnResponse(
-        view.at().reference(),
-        view.at().review(),
-        view.at().step(),
+        view.locator().reference(),
+        view.locator().review(),
+        view.locator().step(),
         view.duty().name(),
-        view.at().agency(),
+        view.locator().agency(),
         view.agencyName(),
         view.duty().answers().stream().map(ReturnResponse::of).toList(),
         view.askedQuestions().stream().map(QuestionResponse::of).toList(),
@@ -105,14 +105,14 @@ public record ReturnResponse(
         view.colleagues().stream()
             .map(colleague -> new ColleagueResponse(colleague.person().value(), colleague.name()))
             .toList(),
-        view.word()
+        view.approval()
             .map(
                 approval ->
                     new ApprovalRequestResponse(
                         approval.writer(),
                         approval.manager(),
                         approval.at(),
-                        approval.theirs(),
+                        approval.viewerApproves(),
                         approval.answer(),
                         approval.handedBack())));
   }

@@ -164,7 +164,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
         + switch (field.kind()) {
           case YES_NO -> "must be true or false.";
           case NUMBER -> "must be a whole number.";
-          case MONEY, PERSON -> field.kind().asks(field.options()) + ".";
+          case MONEY, PERSON -> field.kind().describeRequirement(field.options()) + ".";
           case CASES -> "must be case references separated by commas, each listed once.";
           case DOCUMENT -> "must be the number of a version. Leave it out for the latest.";
           case CHOICE ->

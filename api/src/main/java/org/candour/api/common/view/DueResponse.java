@@ -43,7 +43,7 @@ public record DueResponse(
         due.step(),
         due.stepName(),
         RuleResponse.of(due.rule()),
-        new Owes(due.responsibleParty(), due.owesName()),
+        new Owes(due.responsibleParty(), due.responsiblePartyName()),
         due.target(),
         due.state(),
         due.messageWithClosure(),

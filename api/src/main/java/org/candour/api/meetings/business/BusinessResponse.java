@@ -133,7 +133,7 @@ public record BusinessResponse(
                     new ActionResponse(
                         action.reference(),
                         action.action(),
-                        action.what(),
+                        action.description(),
                         action.owner(),
                         action.by()))
             .toList());

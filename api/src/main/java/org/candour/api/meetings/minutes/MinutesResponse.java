@@ -84,10 +84,10 @@ public record MinutesResponse(
                         sending.chair(),
                         sending.confirmed(),
                         nonEmpty(sending.hash()))),
-        nonEmpty(view.back()),
+        nonEmpty(view.returnReason()),
         view.parts().stream().map(MinutesResponse::part).toList(),
         view.leftOut(),
-        view.writes(),
+        view.canEdit(),
         view.confirms(),
         view.chairs().stream()
             .map(person -> new ConfirmerResponse(person.id(), person.name()))
@@ -118,7 +118,7 @@ public record MinutesResponse(
                         otherWaiting.bodyName(),
                         otherWaiting.meeting(),
                         otherWaiting.startsAt(),
-                        otherWaiting.back()))
+                        otherWaiting.returned()))
             .toList());
   }
 }

@@ -28,7 +28,7 @@ public record PacksResponse(List<PackLineResponse> packs, int fresh, boolean may
         view.packs().stream()
             .map(pack -> new PackLineResponse(pack.number(), pack.made(), pack.by(), pack.pages()))
             .toList(),
-        view.fresh(),
-        view.makes());
+        view.newParts(),
+        view.canCreate());
   }
 }

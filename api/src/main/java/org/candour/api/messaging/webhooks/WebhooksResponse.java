@@ -71,7 +71,7 @@ public record WebhooksResponse(
                         undelivered.since(),
                         undelivered.next()))
             .toList(),
-        view.made()
+        view.newSecret()
             .map(
                 newSecret ->
                     new NewSecretResponse(newSecret.webhookId(), newSecret.secret().encode())));

@@ -84,7 +84,7 @@ public record ClosureImpactResponse(
           due.stepName(),
           RuleResponse.of(due.rule()),
           due.rule().cites().isLaw(),
-          due.owesName(),
+          due.responsiblePartyName(),
           moved.date().change(),
           moved.date().before().flatMap(StepDeadline::dueBefore),
           moved.date().after().flatMap(StepDeadline::dueBefore));

@@ -72,7 +72,7 @@ public record ActionResponse(
         action.person(),
         action.by(),
         action.state(),
-        view.reports(),
+        view.isReporter(),
         view.evidence(),
         action.updates().stream()
             .map(
@@ -81,7 +81,7 @@ public record ActionResponse(
                         update.sequence(),
                         update.when(),
                         view.name(update.by()),
-                        update.came(),
+                        update.resultingState(),
                         update.text()))
             .toList(),
         action.impact().measure(),

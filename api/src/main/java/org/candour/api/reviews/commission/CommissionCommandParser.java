@@ -81,7 +81,10 @@ public final class CommissionCommandParser {
     String text = json.text(name);
     Optional<Value.Money> amount = Value.Money.parse(text);
     if (amount.isEmpty() && !text.isEmpty()) {
-      json.addError(name, FieldKind.MONEY.asks(List.of()) + ".", "Record a refund as a credit.");
+      json.addError(
+          name,
+          FieldKind.MONEY.describeRequirement(List.of()) + ".",
+          "Record a refund as a credit.");
     }
     return amount.map(Value.Money::pence).orElse(0L);
   }

@@ -61,7 +61,7 @@ public record WorkListResponse(
           row.title(),
           row.stepName(),
           row.rule(),
-          row.owesName(),
+          row.responsiblePartyName(),
           row.dueBefore(),
           row.overdue(),
           row.mine(),

@@ -247,7 +247,8 @@ final class WorksheetBuilder {
                     earlier ->
                         earlier instanceof Step.Obligation notice
                             && review.type().precedes(sampled.decision().step().id(), notice.id())
-                            && notice.tells().stream().anyMatch(Owner.Outside.class::isInstance)));
+                            && notice.recipients().stream()
+                                .anyMatch(Owner.Outside.class::isInstance)));
   }
 
   private List<Section.Line> outcomes(Stream<StepStatus> steps) {

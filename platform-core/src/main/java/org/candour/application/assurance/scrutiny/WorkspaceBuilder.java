@@ -163,7 +163,7 @@ record WorkspaceBuilder(RequestContext request) {
         .firstTasks(scope, new AssignedActionQuery(lists.request()), MAX_TASKS_READ)
         .rows()
         .stream()
-        .filter(row -> !row.reference().isEmpty() && !agencies.contains(row.owesName()))
+        .filter(row -> !row.reference().isEmpty() && !agencies.contains(row.responsiblePartyName()))
         .forEach(
             row ->
                 tasks.add(

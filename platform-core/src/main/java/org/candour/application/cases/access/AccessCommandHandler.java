@@ -51,7 +51,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     // the agreement of the last required member also records the body's decision
     return Optional.of(event)
         .filter(AccessEvent.AnswerAgreed.class::isInstance)
-        .flatMap(agreed -> ((AccessEvent.AnswerAgreed) agreed).said())
+        .flatMap(agreed -> ((AccessEvent.AnswerAgreed) agreed).agreedEvent())
         .flatMap(
             together ->
                 cases.appendIfAccepted(opened.row(), opened.journal(), List.of(event, together)))

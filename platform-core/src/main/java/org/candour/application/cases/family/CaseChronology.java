@@ -77,7 +77,7 @@ public record CaseChronology(
         view.limited().isEmpty() && view.unseen().isEmpty() && view.toDeclare().isEmpty();
     for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive() && known.event() instanceof ProgressEvent.StepDone done) {
-        complete &= !(view.partly().contains(known.sequence()) && asksForChronology(view, done));
+        complete &= !(view.redacted().contains(known.sequence()) && asksForChronology(view, done));
         List<ChronologyEvent> earlier =
             byAgency.computeIfAbsent(done.agency().orElse(""), agency -> new ArrayList<>());
         // An agency may send the same event again in a later review.

@@ -26,7 +26,7 @@ final class OutcomeMapper {
       return new Outcome.Refused<>(refused.reasons());
     }
     return outcome instanceof Outcome.NotFound<D> notFound
-        ? new Outcome.NotFound<>(notFound.what())
+        ? new Outcome.NotFound<>(notFound.description())
         : new Outcome.KeyReused<>();
   }
 }

@@ -68,7 +68,7 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
     }
     return review.type().steps().stream()
         .filter(Step.Obligation.class::isInstance)
-        .flatMap(step -> ((Step.Obligation) step).told().stream())
+        .flatMap(step -> ((Step.Obligation) step).recipientNames().stream())
         .filter(name -> PANEL.matcher(name).matches())
         .findFirst();
   }

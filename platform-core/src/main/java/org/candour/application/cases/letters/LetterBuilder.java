@@ -95,7 +95,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   }
 
   private String contact() {
-    return Optional.ofNullable(view.framework().words().get(WHO_TO_RING))
+    return Optional.ofNullable(view.framework().localTerms().get(WHO_TO_RING))
         .map(
             contact ->
                 "If you have any questions, please contact: " + Sentence.withFullStop(contact))

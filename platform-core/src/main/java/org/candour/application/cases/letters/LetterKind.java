@@ -39,6 +39,6 @@ public enum LetterKind {
 
   /** Returns the extra text that the policy defines for this letter under {@code words}. */
   Optional<String> policyText(Framework framework) {
-    return Optional.ofNullable(framework.words().get(own));
+    return Optional.ofNullable(framework.localTerms().get(own));
   }
 }

@@ -66,14 +66,14 @@ record ChronologyImport(ReturnService returns, TenantUser user, ReturnView view,
       }
       current =
           outcome instanceof Outcome.Changed<ReturnLocator>
-              ? returns.view(user, view.at())
+              ? returns.view(user, view.locator())
               : Optional.empty();
     }
     return new Outcome.NotFound<>("return");
   }
 
   private Outcome<ReturnLocator> save(ReturnView current, Value.Rows entries) {
-    ReturnLocator at = current.at();
+    ReturnLocator at = current.locator();
     return returns.execute(
         user,
         at.reference(),
@@ -90,6 +90,6 @@ record ChronologyImport(ReturnService returns, TenantUser user, ReturnView view,
   }
 
   private ImportService imports() {
-    return new ImportService(returns.queries(), user, "chronology/" + view.at().agency());
+    return new ImportService(returns.queries(), user, "chronology/" + view.locator().agency());
   }
 }

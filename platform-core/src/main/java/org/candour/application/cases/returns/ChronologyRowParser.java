@@ -262,7 +262,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
 
   @Override
   public Optional<String> problem(List<Entry> taken) {
-    return kept + taken.size() <= Chronology.MOST
+    return kept + taken.size() <= Chronology.MAX_ENTRIES
         ? Optional.empty()
         : Optional.of(
             String.format(
@@ -270,6 +270,6 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
                 "The chronology would have %,d entries, and the limit is %,d. Leave out those that"
                     + " are not about the period under review.",
                 kept + taken.size(),
-                Chronology.MOST));
+                Chronology.MAX_ENTRIES));
   }
 }

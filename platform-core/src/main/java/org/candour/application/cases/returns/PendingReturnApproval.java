@@ -3,7 +3,7 @@ package org.candour.application.cases.returns;
 /**
  * A return in the approval process, as shown in the work lists of its author and approver.
  *
- * @param theirs whether the viewer has to act, by approving it or by revising it after it was
+ * @param needsViewer whether the viewer has to act, by approving it or by revising it after it was
  *     handed back
  */
-public record PendingReturnApproval(ReturnLocator at, String message, boolean theirs) {}
+public record PendingReturnApproval(ReturnLocator at, String message, boolean needsViewer) {}

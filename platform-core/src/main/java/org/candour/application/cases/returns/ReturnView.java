@@ -24,20 +24,20 @@ import org.candour.engine.assessment.StepStatus;
  * @param text the business unit's accompanying message
  * @param saved the draft answers, not yet submitted
  * @param sent the submission, unless it has been withdrawn
- * @param word the approval request, if there is one
+ * @param approval the approval request, if there is one
  * @param colleagues the possible approvers; empty if no approval is required
  * @param chosen the id of the response selected in the draft
  */
 public record ReturnView(
     CaseView inCase,
-    ReturnLocator at,
+    ReturnLocator locator,
     String agencyName,
     StepStatus status,
     List<PathwayQuestion> askedQuestions,
     Optional<String> text,
     List<Saved> saved,
     Optional<Sent> sent,
-    Optional<Approval> word,
+    Optional<Approval> approval,
     List<Colleague> colleagues,
     Optional<String> chosen) {
   /** The key under which the selected response is saved with a draft. No question has this id. */
@@ -55,7 +55,7 @@ public record ReturnView(
   /**
    * A request for approval by a manager at the agency.
    *
-   * @param theirs whether the viewer is the approver
+   * @param viewerApproves whether the viewer is the approver
    * @param answer the response that the agency proposes to give
    * @param handedBack the manager's reason for handing it back; empty while approval is pending
    */
@@ -63,7 +63,7 @@ public record ReturnView(
       String writer,
       String manager,
       Instant at,
-      boolean theirs,
+      boolean viewerApproves,
       Optional<String> answer,
       Optional<String> handedBack) {}
 
@@ -75,7 +75,7 @@ public record ReturnView(
    */
   public record Saved(String field, Value value, String by, Instant at, int number) {
     /** Returns whether the answer has a value, as opposed to having been cleared. */
-    public boolean says() {
+    public boolean hasValue() {
       return !(value instanceof Value.Text text && text.text().isBlank());
     }
   }
@@ -93,7 +93,9 @@ public record ReturnView(
 
   /** Whether the return is waiting for the viewer's approval. */
   public boolean canApprove() {
-    return word.filter(request -> request.theirs() && request.handedBack().isEmpty()).isPresent();
+    return approval
+        .filter(request -> request.viewerApproves() && request.handedBack().isEmpty())
+        .isPresent();
   }
 
   /** Whether it has been sent and not yet read. */
@@ -105,13 +107,13 @@ public record ReturnView(
   public List<String> readers() {
     return inCase
         .assessment()
-        .review(at.review())
+        .review(locator.review())
         .map(
             review ->
                 ReturnReaders.of(
                     inCase.frameworks().version(review.version()).orElse(inCase.framework()),
                     review.type(),
-                    at.step()))
+                    locator.step()))
         .orElse(List.of());
   }
 
@@ -124,7 +126,7 @@ public record ReturnView(
   public boolean isReturn() {
     return inCase
         .assessment()
-        .review(at.review())
+        .review(locator.review())
         .map(review -> review.type().asksForReturn(duty()))
         .orElse(true);
   }
@@ -188,7 +190,9 @@ public record ReturnView(
 
   /** Returns the draft answers, keyed by question. */
   public Map<String, Value> answers() {
-    return saved.stream().filter(Saved::says).collect(Collectors.toMap(Saved::field, Saved::value));
+    return saved.stream()
+        .filter(Saved::hasValue)
+        .collect(Collectors.toMap(Saved::field, Saved::value));
   }
 
   /** Returns the version number of each draft answer, for optimistic locking. */

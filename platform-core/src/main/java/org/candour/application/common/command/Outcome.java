@@ -17,7 +17,7 @@ public sealed interface Outcome<T> {
   }
 
   /** The target does not exist for this user. This does not reveal whether it exists for others. */
-  record NotFound<T>(String what) implements Outcome<T> {}
+  record NotFound<T>(String description) implements Outcome<T> {}
 
   /** The target changed after the user read it. Carries the current state. */
   record Changed<T>(T current) implements Outcome<T> {}

@@ -166,7 +166,8 @@ public record CaseIdentifiers(
     List<Map.Entry<String, Value>> facts =
         journal.stream().flatMap(entry -> entry.event().answers().entrySet().stream()).toList();
     boolean died =
-        facts.stream().anyMatch(fact -> Family.saysDied(fact.getKey(), fact.getValue().open()));
+        facts.stream()
+            .anyMatch(fact -> Family.indicatesDeath(fact.getKey(), fact.getValue().open()));
     return facts.stream()
         .filter(fact -> died && SignificantDate.INCIDENT_FACTS.contains(fact.getKey()))
         .flatMap(fact -> fact.getValue().open().knownDay().stream())

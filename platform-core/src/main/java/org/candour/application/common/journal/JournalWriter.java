@@ -185,7 +185,7 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
     return Stream.concat(
             assessment.open().stream()
                 .flatMap(d -> d.dueBefore().map(before -> row(d, before)).stream()),
-            assessment.toLookAt().stream().map(JournalWriter::row).distinct())
+            assessment.workList().stream().map(JournalWriter::row).distinct())
         .toList();
   }
 

@@ -389,7 +389,7 @@ public final class CommandRunner {
   /** Logs an attempt to write to a case that the user cannot access. */
   private void logDeniedWrite(TenantUser user, Optional<String> subject, Outcome<?> outcome) {
     if (outcome instanceof Outcome.NotFound<?> missing
-        && ACCESS_DENIED_TARGETS.contains(missing.what())) {
+        && ACCESS_DENIED_TARGETS.contains(missing.description())) {
       subject.ifPresent(
           reference ->
               store.inTransactionWithRetry(

@@ -152,7 +152,7 @@ public final class ListRows {
       String title,
       String stepName,
       String rule,
-      String owesName,
+      String responsiblePartyName,
       Instant dueBefore,
       boolean overdue,
       boolean mine,
@@ -167,7 +167,7 @@ public final class ListRows {
         String title,
         String stepName,
         String rule,
-        String owesName,
+        String responsiblePartyName,
         Instant dueBefore,
         boolean overdue,
         boolean mine,
@@ -180,7 +180,7 @@ public final class ListRows {
           title,
           stepName,
           rule,
-          owesName,
+          responsiblePartyName,
           dueBefore,
           overdue,
           mine,
@@ -197,7 +197,7 @@ public final class ListRows {
         String title,
         String stepName,
         String rule,
-        String owesName,
+        String responsiblePartyName,
         Instant dueBefore,
         boolean overdue,
         boolean mine) {
@@ -206,7 +206,7 @@ public final class ListRows {
           title,
           stepName,
           rule,
-          owesName,
+          responsiblePartyName,
           dueBefore,
           overdue,
           mine,
@@ -239,8 +239,19 @@ public final class ListRows {
     private WorkRow with(
         Optional<String> why, Optional<String> how, Optional<String> message, Optional<Task> task) {
       return new WorkRow(
-          reference, title, stepName, rule, owesName, dueBefore, overdue, mine, outside, why, how,
-          message, task);
+          reference,
+          title,
+          stepName,
+          rule,
+          responsiblePartyName,
+          dueBefore,
+          overdue,
+          mine,
+          outside,
+          why,
+          how,
+          message,
+          task);
     }
   }
 

@@ -90,7 +90,7 @@ public final class PartnershipData {
     this.hasAccountRequests = data.hasAccountRequests();
     this.names = Optional.of(data.names());
     this.reached = data.reached();
-    this.contactDetails = data.reaches();
+    this.contactDetails = data.contactDetails();
     this.callbacks = data.webhooks();
     this.directory = data.directory();
     this.contacts = data.contacts();
@@ -290,7 +290,7 @@ public final class PartnershipData {
   /** Returns the prefix of new case references. */
   public static String referencePrefix(PartnershipId partnership, Framework framework) {
     return framework
-        .words()
+        .localTerms()
         .getOrDefault("case reference", partnership.value().toUpperCase(Locale.ROOT));
   }
 

@@ -58,7 +58,7 @@ public enum PrimaryRole {
       return false;
     }
     Register register = framework.register();
-    return !Collections.disjoint(posts, framework.approving())
+    return !Collections.disjoint(posts, framework.approvingPosts())
         || decidesAlone(posts, framework)
         || framework.bodies().values().stream()
             .map(constitution -> constitution.body().chair().chair(Facts.none(), day, register))

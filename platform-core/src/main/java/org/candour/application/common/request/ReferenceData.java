@@ -20,7 +20,7 @@ import org.candour.engine.people.PersonAccounts;
  * @param region the region whose bank holidays apply on the day it was read for
  * @param names the names of everyone known to the partnership, by person id
  * @param reached the people who have a work email address
- * @param reaches the contact details of those with a telephone number or cover
+ * @param contactDetails the contact details of those with a telephone number or cover
  * @param webhooks the registered webhooks
  * @param directory the named organisations, which every version in the history also knows
  * @param accounts the accounts that people have moved to
@@ -34,7 +34,7 @@ record ReferenceData(
     Appointments appointments,
     Map<String, String> names,
     Set<PersonId> reached,
-    Map<PersonId, PersonRow> reaches,
+    Map<PersonId, PersonRow> contactDetails,
     List<WebhookRow> webhooks,
     Directory directory,
     ContactRoster contacts,

@@ -152,7 +152,7 @@ record BusinessCommandHandler(
 
   private void agree(BusinessCommand.AgreeItemActions agree) {
     BusinessItem item = item(agree.item());
-    if (!view.clerks()) {
+    if (!view.canAdminister()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can record actions."));
     }

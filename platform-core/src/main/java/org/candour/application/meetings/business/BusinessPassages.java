@@ -56,7 +56,8 @@ public record BusinessPassages(BusinessView view) {
               item.actions().stream()
                   .map(
                       action ->
-                          List.of(action.what(), action.owner(), LondonTime.format(action.by())))
+                          List.of(
+                              action.description(), action.owner(), LondonTime.format(action.by())))
                   .toList()));
     }
     return passages;

@@ -28,8 +28,8 @@ import org.candour.engine.meetings.MeetingStatus;
  * @param rules the body's general rules on the day
  * @param hidden the number of items left out because of the viewer's conflict of interest
  * @param published when the public part was last published; empty if it is not on the public page
- * @param records whether the viewer may record outcomes and motions
- * @param contributes whether the viewer may add items and papers
+ * @param canRecord whether the viewer may record outcomes and motions
+ * @param canContribute whether the viewer may add items and papers
  * @param tag the version tag of the body's journal
  */
 public record BusinessView(
@@ -41,8 +41,8 @@ public record BusinessView(
     List<BusinessAgenda.Question> questions,
     Optional<String> stream,
     Optional<Instant> published,
-    boolean records,
-    boolean contributes,
+    boolean canRecord,
+    boolean canContribute,
     Map<String, String> names,
     Instant now,
     String tag) {
@@ -102,7 +102,12 @@ public record BusinessView(
 
   /** An action from an item. {@code reference} is that of the matter that holds it. */
   public record Action(
-      String reference, String action, String what, String owner, LocalDate by, String state) {}
+      String reference,
+      String action,
+      String description,
+      String owner,
+      LocalDate by,
+      String state) {}
 
   public Optional<Item> item(String id) {
     return items.stream().filter(item -> item.item().id().equals(id)).findFirst();
@@ -126,12 +131,12 @@ public record BusinessView(
   }
 
   /** Returns whether the viewer is in the business unit of an open partnership. */
-  public boolean clerks() {
-    return caller.inBusinessUnit() && contributes;
+  public boolean canAdminister() {
+    return caller.inBusinessUnit() && canContribute;
   }
 
   public boolean mayChange(Item item) {
-    return clerks() || (contributes && item.item().wasRaisedBy(caller.user().person()));
+    return canAdminister() || (canContribute && item.item().wasRaisedBy(caller.user().person()));
   }
 
   /** Whether the viewer may take the meeting off the public page, even in a closed partnership. */
@@ -150,16 +155,16 @@ public record BusinessView(
       return List.of();
     }
     List<ItemOutcome> outcomes = new ArrayList<>();
-    if (records && isUnderWay()) {
+    if (canRecord && isUnderWay()) {
       outcomes.add(ItemOutcome.NOTED);
     }
-    if (records) {
+    if (canRecord) {
       outcomes.add(ItemOutcome.DEFERRED);
     }
     if (mayChange(item) && !item.item().isTaken()) {
       outcomes.add(ItemOutcome.REMOVED);
     }
-    if (records && isUnderWay() && caller.framework().bodies().size() > 1) {
+    if (canRecord && isUnderWay() && caller.framework().bodies().size() > 1) {
       outcomes.add(ItemOutcome.REFERRED);
     }
     return outcomes;
@@ -168,10 +173,10 @@ public record BusinessView(
   /** Returns the people whose interest in an item the viewer may record. */
   public List<PersonId> peopleToDeclareFor(Item item) {
     Set<PersonId> people = new LinkedHashSet<>();
-    if (contributes && !clerks()) {
+    if (canContribute && !canAdminister()) {
       people.add(caller.user().person());
     }
-    if (records) {
+    if (canRecord) {
       item.sitting().sitting().present().forEach(attendee -> people.add(attendee.person()));
     }
     people.removeAll(item.item().interests());

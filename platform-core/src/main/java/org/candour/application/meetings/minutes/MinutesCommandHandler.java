@@ -65,7 +65,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     MinutesView view =
         views()
             .of(Optional.of(views().status().confirmed().size() + 1))
-            .filter(MinutesView::writes)
+            .filter(MinutesView::canEdit)
             .orElseThrow(MinutesCommandHandler::notFound);
     MinutesPart part =
         view.part(writeMinutes.part())

@@ -13,8 +13,8 @@ import org.candour.proof.ByteString;
  * @param version the version number, from 1; 0 if none is available to the viewer
  * @param confirmed the number of confirmed versions
  * @param sent the recipient and outcome; empty if the minutes have not been sent
- * @param back the reason they were returned, while they are being revised; otherwise empty
- * @param writes whether the viewer may edit the minutes
+ * @param returnReason the reason they were returned, while they are being revised; otherwise empty
+ * @param canEdit whether the viewer may edit the minutes
  * @param confirms whether the minutes await the viewer's confirmation
  * @param chairs the people who may confirm the minutes, if the viewer may send them
  */
@@ -28,10 +28,10 @@ public record MinutesView(
     int confirmed,
     State state,
     Optional<Sending> sent,
-    String back,
+    String returnReason,
     List<MinutesPart> parts,
     Omissions omissions,
-    boolean writes,
+    boolean canEdit,
     boolean confirms,
     List<Person> chairs) {
   public MinutesView {
@@ -81,10 +81,10 @@ public record MinutesView(
   /**
    * Minutes that await a user.
    *
-   * @param back whether they were returned for changes, rather than awaiting confirmation
+   * @param returned whether they were returned for changes, rather than awaiting confirmation
    */
   public record Waiting(
-      String body, String bodyName, String meeting, EventTime startsAt, boolean back) {}
+      String body, String bodyName, String meeting, EventTime startsAt, boolean returned) {}
 
   /**
    * Returns a version tag that changes whenever the minutes are edited, sent, confirmed or
@@ -98,7 +98,7 @@ public record MinutesView(
   }
 
   /** Returns whether the viewer may erase any of the notes. */
-  public boolean erases() {
+  public boolean canErase() {
     return caller.inBusinessUnit()
         && sent.isPresent()
         && parts.stream().anyMatch(MinutesPart::kept);

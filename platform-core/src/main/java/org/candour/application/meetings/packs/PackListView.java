@@ -11,9 +11,9 @@ import org.candour.application.meetings.MeetingView;
  * The packs of a meeting or review.
  *
  * @param title what the packs are for
- * @param fresh the number of parts added since the last pack; counted only for users who may create
- *     one
- * @param makes whether the viewer may create a pack
+ * @param newParts the number of parts added since the last pack; counted only for users who may
+ *     create one
+ * @param canCreate whether the viewer may create a pack
  */
 public record PackListView(
     Caller caller,
@@ -22,8 +22,8 @@ public record PackListView(
     Optional<MeetingView> atMeeting,
     String title,
     List<Line> packs,
-    int fresh,
-    boolean makes) {
+    int newParts,
+    boolean canCreate) {
   public PackListView {
     packs = List.copyOf(packs);
   }

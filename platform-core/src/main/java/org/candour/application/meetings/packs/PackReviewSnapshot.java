@@ -69,7 +69,7 @@ record PackReviewSnapshot(
   /** Lists those of the given entries that are withheld from the reader or were withdrawn. */
   String omitted(Set<Long> from) {
     return from.stream()
-        .filter(sequence -> view.partly().contains(sequence) || takenBack.contains(sequence))
+        .filter(sequence -> view.redacted().contains(sequence) || takenBack.contains(sequence))
         .sorted()
         .map(String::valueOf)
         .collect(Collectors.joining(","));

@@ -72,7 +72,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->
-                !snapshot.view().partly().contains(source.sequence())
+                !snapshot.view().redacted().contains(source.sequence())
                     || snapshot.takenBack().contains(source.sequence()))
         .sorted(
             Comparator.comparing(

@@ -47,7 +47,7 @@ public enum MailKind {
    * string.
    */
   String policyText(Framework framework) {
-    return framework.words().getOrDefault(policyKey, "");
+    return framework.localTerms().getOrDefault(policyKey, "");
   }
 
   /** Returns whether it asks the recipient to do something, rather than informing them. */

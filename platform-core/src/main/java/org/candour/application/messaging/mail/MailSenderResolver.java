@@ -86,7 +86,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
   }
 
   private MailSender businessUnit() {
-    String name = framework.words().getOrDefault("business unit", "Business unit");
+    String name = framework.localTerms().getOrDefault("business unit", "Business unit");
     return officeTelephone()
         .map(
             number ->

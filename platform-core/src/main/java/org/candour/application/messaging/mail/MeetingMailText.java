@@ -14,7 +14,7 @@ final class MeetingMailText {
   private MeetingMailText() {}
 
   static MailItem invitation(RenderedMail.Invitation meeting) {
-    String title = meeting.what() + ", " + MailDates.brief(meeting.startsAt());
+    String title = meeting.title() + ", " + MailDates.brief(meeting.startsAt());
     String when = MailDates.full(meeting.startsAt());
     List<String> path = List.of("meetings", meeting.body(), meeting.uid());
     if (meeting.kind() == RenderedMail.Invitation.Kind.REMOVED) {

@@ -90,7 +90,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   private Optional<NoticeView> of(ReviewStatus review, StepStatus status) {
     return status.state() == StepStatus.State.OPEN
             && status.step() instanceof Step.Obligation duty
-            && !duty.tells().isEmpty()
+            && !duty.recipients().isEmpty()
             && !(duty.owner() instanceof Owner.ByAgency)
         ? Optional.of(of(review, duty))
         : Optional.empty();

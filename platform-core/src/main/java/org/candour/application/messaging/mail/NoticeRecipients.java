@@ -48,7 +48,7 @@ public record NoticeRecipients(
     Set<PersonId> to = new TreeSet<>(byId);
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
-    for (Owner owner : duty.tells()) {
+    for (Owner owner : duty.recipients()) {
       Engine.recipients(caseFile, assessment, review, owner).stream()
           .filter(person -> !told.contains(person))
           .forEach(person -> (reached.contains(person) ? to : without).add(person));

@@ -78,7 +78,7 @@ record PolicyRecipientMailRenderer(
 
   private boolean isRecipient(ReviewStatus review, StepStatus step) {
     return step.step() instanceof Step.Obligation duty
-        && duty.tells().stream()
+        && duty.recipients().stream()
             .anyMatch(
                 owner ->
                     Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
@@ -102,7 +102,7 @@ record PolicyRecipientMailRenderer(
   private static Optional<StepStatus> announcedDecision(ReviewStatus review, Step notice) {
     boolean toAgencies =
         notice instanceof Step.Obligation duty
-            && duty.tells().stream().anyMatch(Owner.ByAgency.class::isInstance);
+            && duty.recipients().stream().anyMatch(Owner.ByAgency.class::isInstance);
     return notice.guard().after().stream()
         .flatMap(after -> review.step(after.step()).stream())
         .filter(

@@ -98,7 +98,7 @@ public record RenderedMail(
    *
    * @param uid the identifier, which is stable across changes
    * @param number the revision number, incremented on each change
-   * @param what the name of the body that meets
+   * @param title the name of the body that meets
    */
   public record Invitation(
       String uid,
@@ -107,7 +107,7 @@ public record RenderedMail(
       Kind kind,
       EventTime startsAt,
       MeetingMode mode,
-      String what,
+      String title,
       MeetingDetails details) {
 
     /** What the message tells its recipient. */

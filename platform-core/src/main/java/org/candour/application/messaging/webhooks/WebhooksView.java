@@ -8,10 +8,10 @@ import org.candour.domain.journal.ChangeKind;
 /**
  * The registered webhooks and their undelivered messages.
  *
- * @param made a newly generated secret, which is shown only once
+ * @param newSecret a newly generated secret, which is shown only once
  */
 public record WebhooksView(
-    List<Webhook> programs, List<Undelivered> undelivered, Optional<NewSecret> made) {
+    List<Webhook> programs, List<Undelivered> undelivered, Optional<NewSecret> newSecret) {
   public WebhooksView {
     programs = List.copyOf(programs);
     undelivered = List.copyOf(undelivered);

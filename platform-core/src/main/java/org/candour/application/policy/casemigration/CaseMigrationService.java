@@ -253,7 +253,7 @@ public record CaseMigrationService(
           .collect(Collectors.joining(" "));
     }
     if (outcome instanceof Outcome.NotFound<String> missing) {
-      return switch (missing.what()) {
+      return switch (missing.description()) {
         case "case" -> "The person who started the move cannot see this case.";
         case "partnership" ->
             "The person who started the move no longer has a role in the partnership.";

@@ -68,7 +68,7 @@ record CaseExportBuilder(
     Set<Long> sequences =
         shown.stream()
             .map(JournalEntry::sequence)
-            .filter(sequence -> !view.partly().contains(sequence))
+            .filter(sequence -> !view.redacted().contains(sequence))
             .collect(Collectors.toCollection(HashSet::new));
     sequences.removeAll(withUnprovenErasures(sequences));
     List<StoredEntry> stored = tx.journals().of(partnership, view.id());

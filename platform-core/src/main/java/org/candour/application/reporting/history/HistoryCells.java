@@ -228,8 +228,8 @@ final class HistoryCells {
       keep(HistoryColumns.THEMES, String.join("; ", others));
       row.guess(HistoryColumns.THEMES, "Text that is matched to no theme is kept in the notes.");
     }
-    if (themes.size() > Themes.MOST) {
-      row.reject(HistoryColumns.THEMES, "Give no more than " + Themes.MOST + " themes.");
+    if (themes.size() > Themes.MAX_CHOSEN) {
+      row.reject(HistoryColumns.THEMES, "Give no more than " + Themes.MAX_CHOSEN + " themes.");
     }
     return List.copyOf(themes);
   }

@@ -118,7 +118,9 @@ record LocatedReport(
   }
 
   boolean isAuthor(String section) {
-    return status().filter(status -> status.requests().asks(request.person(), section)).isPresent();
+    return status()
+        .filter(status -> status.requests().isRequestedFrom(request.person(), section))
+        .isPresent();
   }
 
   /** Whether it can still be changed, by anyone. */

@@ -129,7 +129,7 @@ public record ReviewSummaryQuery(RequestContext request) {
     LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
     return Engine.visibleTo(
             loaded.caseFile(), loaded.assessment(), loaded.assessment(), request.person())
-        .unseen()
+        .hiddenSteps()
         .stream()
         .anyMatch(step -> step.review().equals(key.review()));
   }

@@ -41,7 +41,7 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
           actionView.recommendation().orElse(""),
           actionView.number(),
           actionView.action().description().displayText(),
-          actionView.whose(),
+          actionView.ownerName(),
           actionView.action().by(),
           actionView.action().state().displayText(),
           actionView.action().isOverdue(today) ? "Yes" : "No",

@@ -22,7 +22,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * @param recommendation the text of the recommendation it responds to; empty without case access
  * @param origin the names of the originating review and step
  * @param evidence the names of the attached files
- * @param reports whether the viewer may report progress
+ * @param isReporter whether the viewer may report progress
  * @param names the names of the people it mentions, by person id
  * @param checkDue the date of the impact check that it awaits
  */
@@ -35,7 +35,7 @@ public record ActionView(
     Optional<String> recommendation,
     List<String> origin,
     List<String> evidence,
-    boolean reports,
+    boolean isReporter,
     Map<String, String> names,
     Optional<LocalDate> checkDue,
     Optional<Option> type) {
@@ -57,7 +57,7 @@ public record ActionView(
   }
 
   public boolean canReport() {
-    return reports && !caller.closed();
+    return isReporter && !caller.closed();
   }
 
   /** Whether the viewer may set its measure and record its impact. */
@@ -84,7 +84,7 @@ public record ActionView(
   }
 
   /** Returns the owning agency, preceded by the responsible person if there is one. */
-  public String whose() {
+  public String ownerName() {
     return action.person().map(person -> name(person) + ", ").orElse("") + owner;
   }
 

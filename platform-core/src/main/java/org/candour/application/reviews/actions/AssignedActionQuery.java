@@ -59,7 +59,8 @@ public final class AssignedActionQuery {
       return list(ASSIGNED);
     }
     return Stream.concat(
-            select(ASSIGNED, item -> item.theirs() && item.row().state().isOpen()).stream(),
+            select(ASSIGNED, item -> item.assignedToCaller() && item.row().state().isOpen())
+                .stream(),
             select(WAITING, item -> item.row().state().waits()).stream())
         .toList();
   }

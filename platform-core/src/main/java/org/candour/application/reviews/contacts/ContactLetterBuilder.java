@@ -27,7 +27,7 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
     Optional.ofNullable(
             caseView
                 .framework()
-                .words()
+                .localTerms()
                 .get(to.isPractitioner() ? "letter to a practitioner" : "letter to the family"))
         .ifPresent(paragraphs::add);
     paragraphs.add(

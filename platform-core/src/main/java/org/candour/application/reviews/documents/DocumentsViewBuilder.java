@@ -45,7 +45,7 @@ final class DocumentsViewBuilder {
     Set<Long> visible =
         view.history().stream()
             .map(JournalEntry::sequence)
-            .filter(sequence -> !view.partly().contains(sequence))
+            .filter(sequence -> !view.redacted().contains(sequence))
             .collect(Collectors.toSet());
     this.readable =
         opened.journal().entries().known().stream()

@@ -240,7 +240,7 @@ final class PublicationViewBuilder {
     return !visible.toDeclare().isEmpty()
         || visible.journal().stream()
             .map(JournalEntry::sequence)
-            .filter(sequence -> !visible.partly().contains(sequence))
+            .filter(sequence -> !visible.redactedSequences().contains(sequence))
             .toList()
             .containsAll(draft.event().files());
   }

@@ -147,7 +147,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
     rows.add(List.of("Referral received", LondonTime.format(record.review().opened().day())));
     for (StepStatus step : record.review().steps()) {
       if (step.step() instanceof Step.Obligation notice
-          && notice.told().contains(template.recipient())
+          && notice.recipientNames().contains(template.recipient())
           && template.drawsOn(record.review().type(), notice.id())) {
         step.met()
             .ifPresent(met -> rows.add(List.of(notice.doneName(), LondonTime.format(met.day()))));

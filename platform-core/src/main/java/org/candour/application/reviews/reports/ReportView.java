@@ -100,7 +100,7 @@ public record ReportView(
   /** Whether the reader may record a step at which the report is sent. */
   public boolean canRecordSending(String step) {
     return caseView.caller().canActForOthers()
-        || caseView.theirs().stream()
+        || caseView.assignedTasks().stream()
             .anyMatch(task -> task.review().equals(review.review()) && task.step().equals(step));
   }
 

@@ -93,7 +93,7 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
         LondonTime.lastDay(row.dueBefore()),
         row.status().orElse(row.overdue() ? "Overdue" : "Open"),
         row.overdue() ? "Yes" : "",
-        row.owesName(),
+        row.responsiblePartyName(),
         row.unassignedReason().orElse(""),
         row.rule());
   }

@@ -116,7 +116,7 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
       return nothing;
     }
     Set<String> hidden = new HashSet<>(visible.limited());
-    visible.unseen().forEach(step -> hidden.add(step.review()));
+    visible.hiddenSteps().forEach(step -> hidden.add(step.review()));
     CaseProgress progress = new ProgressProjector(visible.assessment()).project();
     return new CaseProgress(
         progress.reviews().stream().filter(row -> !hidden.contains(row.review())).toList(),

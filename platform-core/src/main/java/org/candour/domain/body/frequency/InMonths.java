@@ -46,7 +46,7 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
   private ExpectedOccurrence skipped(YearMonth month, Occurrences occurrences) {
     String message =
         "No "
-            + occurrences.words().one()
+            + occurrences.words().singular()
             + " "
             + occurrences.words().done()
             + " in "

@@ -72,13 +72,13 @@ public record Occurrences(
    * The singular noun, plural noun and verb used in messages, such as "meeting", "meetings" and
    * "held".
    */
-  public record Labels(String one, String many, String done) {
+  public record Labels(String singular, String plural, String done) {
     public static final Labels MEETINGS = new Labels("meeting", "meetings", "held");
 
     public static final Labels DUTY = new Labels("time", "times", "done");
 
     String count(int number) {
-      return Plural.count(number, one, many);
+      return Plural.count(number, singular, plural);
     }
   }
 

@@ -169,7 +169,7 @@ class ManagerReturnApprovalTest {
     refusals(asked.execute("officer", back));
     done(asked.execute("sergeant", back));
     assertEquals(
-        Optional.of("Say when."), asked.seenBy("officer").word().orElseThrow().handedBack());
+        Optional.of("Say when."), asked.seenBy("officer").approval().orElseThrow().handedBack());
     assertEquals(
         List.of(asked.reference() + ": your return needs changes"), asked.workOf("officer"));
     assertEquals(List.of(), asked.workOf("sergeant"));

@@ -84,7 +84,7 @@ final class CachedCaseFixture {
         return Northshire.FIRST;
       }
       return Northshire.tagged(
-          Northshire.FIRST.as(2, LondonTime.dayOf(TestStore.NOW)),
+          Northshire.FIRST.withVersion(2, LondonTime.dayOf(TestStore.NOW)),
           Map.of("manager", "business-unit", "inspector", "scrutineer"));
     }
 
@@ -167,7 +167,7 @@ final class CachedCaseFixture {
                         view.assessment(),
                         view.history(),
                         view.limited(),
-                        Set.copyOf(view.theirs()))),
+                        Set.copyOf(view.assignedTasks()))),
         node.lists().cases(user, "", 1).rows(),
         node.actions().list(user, ActionSearchCriteria.open(), 1).rows().stream()
             .map(ActionView::action)

@@ -85,7 +85,7 @@ class MinutesTest {
 
     List<String> waitingFor(String person) {
       return at.casework().minutes().waiting(at.user(person)).stream()
-          .map(waiting -> waiting.bodyName() + (waiting.back() ? " came back" : " to confirm"))
+          .map(waiting -> waiting.bodyName() + (waiting.returned() ? " came back" : " to confirm"))
           .toList();
     }
   }
@@ -159,7 +159,7 @@ class MinutesTest {
     done(held.answers("director", false, "There was no tea."));
     assertEquals(List.of(), held.waitingFor("director"));
     assertEquals(List.of("Review Panel came back"), held.waitingFor("manager"));
-    assertEquals("There was no tea.", held.seenBy("manager").back());
+    assertEquals("There was no tea.", held.seenBy("manager").returnReason());
 
     held.writes("Coffee was served.");
     held.sends();

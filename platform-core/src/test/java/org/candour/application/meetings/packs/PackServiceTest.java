@@ -340,7 +340,8 @@ class PackServiceTest {
     Fixture later = ground.later(10);
     later.attaches("Late.pdf");
     assertEquals(
-        1, later.service().list(later.panel().user("manager"), later.of()).orElseThrow().fresh());
+        1,
+        later.service().list(later.panel().user("manager"), later.of()).orElseThrow().newParts());
     later.makes();
     assertEquals(before.parts(), later.seenBy("manager", 1).parts());
     PackView supplement = later.seenBy("manager", 2);

@@ -677,7 +677,7 @@ class RetentionRulesTest {
                 .minutes()
                 .view(other, "panel", decided.meeting(), Optional.empty())
                 .orElseThrow()
-                .back())
+                .returnReason())
         .contains("Ida");
     StoredData.Item comment = casework.erasure().list(other, meeting).orElseThrow().items().get(0);
 

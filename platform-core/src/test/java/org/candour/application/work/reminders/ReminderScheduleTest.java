@@ -92,7 +92,7 @@ class ReminderScheduleTest {
         framework.rulebook(),
         new Framework.Administration(
             framework.access(),
-            framework.approving(),
+            framework.approvingPosts(),
             whole,
             framework.retention(),
             LearningRules.DEFAULT));

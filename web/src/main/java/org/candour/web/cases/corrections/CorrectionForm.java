@@ -86,7 +86,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
    * resubmitted.
    */
   private static boolean isLong(Value answer) {
-    return answer.open() instanceof Value.Rows rows && rows.rows().size() > Field.MOST_EVER;
+    return answer.open() instanceof Value.Rows rows && rows.rows().size() > Field.HIGHEST_MAX_ROWS;
   }
 
   private String selectedField() {

@@ -115,7 +115,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     boolean available =
         caseView.caller().canActForOthers()
             || picked.equals(value)
-            || caseView.theirs().stream()
+            || caseView.assignedTasks().stream()
                 .anyMatch(
                     assignedTask ->
                         assignedTask.review().equals(review.review())

@@ -117,7 +117,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
 
   private List<OverviewTask> tasks(ReviewStatus review, ReviewProgress progress) {
     Stream<OverviewTask> ofCase =
-        view.assessment().itself().stream()
+        view.assessment().caseDuties().stream()
             .flatMap(
                 duties ->
                     new OverviewTaskBuilder(view, duties, head.base())

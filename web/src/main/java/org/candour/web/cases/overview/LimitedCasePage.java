@@ -163,7 +163,7 @@ public record LimitedCasePage(
     CaseView view = request.inCase();
     String activity =
         view.assessment()
-            .review(request.at().review())
+            .review(request.locator().review())
             .map(review -> review.type().name())
             .filter(name -> name.matches("(?i).*\\breview( \\(.*\\))?"))
             .map(name -> (name.matches("(?i)[aeiou].*") ? "holding an " : "holding a ") + name)

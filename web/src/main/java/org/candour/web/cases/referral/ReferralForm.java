@@ -159,7 +159,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   private FormAnswers answerFromFact(PathwayQuestion question) {
     String id = question.field().id();
     Map<String, Value> answer =
-        allFacts().said(id).map(value -> Map.of(id, value.open())).orElse(Map.of());
+        allFacts().recordedValue(id).map(value -> Map.of(id, value.open())).orElse(Map.of());
     return new FormAnswers(
         answer,
         question.validate(answer).filter(reason -> !isInvalid(id)).stream()
@@ -285,7 +285,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   private boolean isKnown(Field field) {
     return knownFacts()
-        .said(field.id())
+        .recordedValue(field.id())
         .filter(v -> !(v.open() instanceof Value.NotKnown))
         .isPresent();
   }

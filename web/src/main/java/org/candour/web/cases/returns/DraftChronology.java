@@ -90,9 +90,9 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
 
   ReturnCommand save(Value value) {
     return new ReturnCommand.SaveReturn(
-        view.at().review(),
-        view.at().step(),
-        view.at().agency(),
+        view.locator().review(),
+        view.locator().step(),
+        view.locator().agency(),
         Map.of(field().id(), value),
         view.seen());
   }

@@ -24,7 +24,7 @@ public record ManagerApprovalPanel(
     if (!view.duty().agreedFirst()) {
       return new ManagerApprovalPanel("none", "", "", List.of());
     }
-    Optional<ReturnView.Approval> approval = view.word();
+    Optional<ReturnView.Approval> approval = view.approval();
     return new ManagerApprovalPanel(
         view.canApprove() ? "agree" : "ask",
         approval
@@ -42,7 +42,7 @@ public record ManagerApprovalPanel(
     if (approval.handedBack().isPresent()) {
       return approval.manager() + " asked for changes on " + date + ".";
     }
-    if (approval.theirs()) {
+    if (approval.viewerApproves()) {
       return approval.writer()
           + " has asked you to approve this return. Approving it sends it immediately and records your approval.";
     }

@@ -239,7 +239,7 @@ public class ReturnController extends AbstractController {
   }
 
   private ReturnForm reload(ReturnForm form) {
-    return new ReturnForm(open(form.view().at().agency()), form.formData());
+    return new ReturnForm(open(form.view().locator().agency()), form.formData());
   }
 
   private FormFlow flow(ReturnForm form) {
@@ -277,7 +277,7 @@ public class ReturnController extends AbstractController {
             .orElseThrow(NotFoundException::new);
     return all.files().stream()
         .filter(file -> file.of().equals(Optional.of(new ReviewStepKey(review, step))))
-        .filter(file -> file.agency().equals(Optional.of(view.at().agency())))
+        .filter(file -> file.agency().equals(Optional.of(view.locator().agency())))
         .toList();
   }
 }

@@ -75,7 +75,7 @@ record ReturnForm(ReturnView view, FormData formData) {
     return Optional.of(formData.text(OPTION))
         .filter(submitted -> !submitted.isEmpty())
         .or(view::chosen)
-        .or(() -> view.word().flatMap(ReturnView.Approval::answer))
+        .or(() -> view.approval().flatMap(ReturnView.Approval::answer))
         .filter(id -> options().stream().anyMatch(option -> option.id().equals(id)));
   }
 
@@ -138,7 +138,11 @@ record ReturnForm(ReturnView view, FormData formData) {
         ? Optional.empty()
         : Optional.of(
             new ReturnCommand.SaveReturn(
-                view.at().review(), view.at().step(), view.at().agency(), changes, view.seen()));
+                view.locator().review(),
+                view.locator().step(),
+                view.locator().agency(),
+                changes,
+                view.seen()));
   }
 
   /** Builds the command that sends the whole return. */
@@ -197,9 +201,9 @@ record ReturnForm(ReturnView view, FormData formData) {
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
   ReturnCommand requestApproval() {
     return new ReturnCommand.AskForWord(
-        view.at().review(),
-        view.at().step(),
-        view.at().agency(),
+        view.locator().review(),
+        view.locator().step(),
+        view.locator().agency(),
         MANAGER.get(formData),
         option(),
         view.seen());
@@ -208,13 +212,21 @@ record ReturnForm(ReturnView view, FormData formData) {
   /** Builds the command that hands the return back to its author. */
   ReturnCommand sendBack() {
     return new ReturnCommand.HandBackReturn(
-        view.at().review(), view.at().step(), view.at().agency(), formData.text(REASON));
+        view.locator().review(),
+        view.locator().step(),
+        view.locator().agency(),
+        formData.text(REASON));
   }
 
   /** Builds the command that sends an option with the given answers. */
   ReturnCommand answer(Optional<String> option, Map<String, Value> answers) {
     return new ReturnCommand.SendReturn(
-        view.at().review(), view.at().step(), view.at().agency(), option, answers, view.seen());
+        view.locator().review(),
+        view.locator().step(),
+        view.locator().agency(),
+        option,
+        answers,
+        view.seen());
   }
 
   /** Returns an error if there are options and none is selected, either now or in the draft. */
@@ -247,7 +259,7 @@ record ReturnForm(ReturnView view, FormData formData) {
    * answers.
    */
   boolean willBeRefusedAsEmpty(List<FileView> files) {
-    ReturnLocator at = view.at();
+    ReturnLocator at = view.locator();
     ProgressEvent.StepDone sent =
         new ProgressEvent.StepDone(
             at.review(), at.step(), Optional.of(at.agency()), option(), answersToSend());

@@ -131,7 +131,7 @@ public record ReturnPage(
       FormData formData,
       List<FieldError> errors,
       Instant now) {
-    ReturnLocator locator = view.at();
+    ReturnLocator locator = view.locator();
     String address = CaseHeader.url(view.inCase().caller(), locator.reference());
     String colleagues = view.inCase().accessManagement().canManage() ? address + "/access" : "";
     return new ReturnPage(
@@ -204,13 +204,14 @@ public record ReturnPage(
   /** Returns the URL of an agency's return. */
   static String url(ReturnView view) {
     return CaseHeader.stepsUrl(
-            CaseHeader.url(view.inCase().caller(), view.at().reference()), view.at().review())
-        + Urls.of(view.at().step(), "return", view.at().agency());
+            CaseHeader.url(view.inCase().caller(), view.locator().reference()),
+            view.locator().review())
+        + Urls.of(view.locator().step(), "return", view.locator().agency());
   }
 
   /** Returns the URL for attaching files to the return. */
   static String filesUrl(ReturnView view) {
-    ReturnLocator locator = view.at();
+    ReturnLocator locator = view.locator();
     return CaseHeader.url(view.inCase().caller(), locator.reference())
         + "/files?to="
         + Urls.encode(locator.review() + "/" + locator.step() + "/" + locator.agency())

@@ -33,7 +33,7 @@ public final class OutstandingReturnsWarning {
   private static Stream<String> open(StepStatus step) {
     return step.due().stream()
         .filter(due -> due.isOpen() && due.responsibleParty().startsWith("agency:"))
-        .map(StepDeadline::owesName)
+        .map(StepDeadline::responsiblePartyName)
         .map(agency -> agency + ": “" + step.step().name() + "”");
   }
 }

@@ -16,12 +16,12 @@ import org.candour.web.common.PageResponses;
  * The notice shown when a form is submitted for a step that was completed in the meantime. It says
  * who completed it and shows the user's unsaved text.
  *
- * @param who who completed it, capitalised to start a sentence
+ * @param completedBy who completed it, capitalised to start a sentence
  * @param href the URL of the page that shows it
  * @param texts the submitted texts that were not recorded
  */
 public record ConcurrentEditNotice(
-    String who, String what, String when, String href, List<String> texts) {
+    String completedBy, String title, String when, String href, List<String> texts) {
   private static final int CONFLICT = 409;
 
   /** Within this time, a repeat with no new text counts as a double submission. */

@@ -118,6 +118,6 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
   }
 
   private static String formatMessage(Field field) {
-    return "“" + field.label() + "” " + field.kind().asks(field.options());
+    return "“" + field.label() + "” " + field.kind().describeRequirement(field.options());
   }
 }

@@ -29,9 +29,9 @@ import org.candour.web.common.Urls;
 public record DutyPanel(
     String id,
     String name,
-    String who,
-    String often,
-    String tells,
+    String owner,
+    String frequency,
+    String reportedTo,
     ReasonView rule,
     List<OccurrenceView> rounds,
     List<OccurrenceView> missed,

@@ -61,7 +61,7 @@ public class AddItemController extends AbstractController {
   }
 
   private static FormPage page(BusinessView view) {
-    require(view.contributes());
+    require(view.canContribute());
     return new FormPage(
         "meetings/business/form.vm",
         BusinessPages.layout(view, TITLE),

@@ -229,7 +229,7 @@ public class ItemController extends AbstractController {
   }
 
   private FormPage actionPage(BusinessView view) {
-    require(view.clerks());
+    require(view.canAdminister());
     return ItemActionForm.page(view, item(view), businessService.actionOwners(user()));
   }
 

@@ -43,7 +43,7 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
   }
 
   private FormPage page(String template, FormData data) {
-    if (!view.records()) {
+    if (!view.canRecord()) {
       throw new NotFoundException();
     }
     return new FormPage(template, BusinessPages.layout(view, "Record a motion"), model(data));

@@ -159,8 +159,8 @@ public class MinutesController extends AbstractController {
   /** Loads the draft version, responding with 404 if the user may not edit it. */
   private MinutesView draft() {
     MinutesView newest = open(Optional.empty());
-    MinutesView view = newest.writes() ? newest : open(Optional.of(newest.confirmed() + 1));
-    require(view.writes());
+    MinutesView view = newest.canEdit() ? newest : open(Optional.of(newest.confirmed() + 1));
+    require(view.canEdit());
     return view;
   }
 

@@ -49,7 +49,7 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
   protected MinutesView open() {
     return minutesService
         .view(user(), body, meeting, Optional.of(version))
-        .filter(MinutesView::erases)
+        .filter(MinutesView::canErase)
         .orElseThrow(NotFoundException::new);
   }
 

@@ -83,13 +83,13 @@ public record MinutesPage(
         view.version() == 0 ? "" : version(address, view.version()),
         MinutesPaper.status(view),
         view.state().name().toLowerCase(Locale.ROOT),
-        view.back(),
+        view.returnReason(),
         view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view),
         DeclarationLinks.forCases(view.caller(), view.omissions().undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
         approval(view),
         view.canCorrect() ? version(address, view.confirmed() + 1) : "",
-        view.erases() ? version(address, view.version()) + "/erase" : "",
+        view.canErase() ? version(address, view.version()) + "/erase" : "",
         view.caller().canErase()
             ? StoredDataForm.url(
                 view.caller(), new ErasureScope.Meeting(view.body(), view.meeting()))
@@ -102,7 +102,7 @@ public record MinutesPage(
 
   private static Approval approval(MinutesView view) {
     return new Approval(
-        view.writes(),
+        view.canEdit(),
         view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
         view.confirms(),
         view.omissions().allowConfirmation(),
@@ -125,7 +125,7 @@ public record MinutesPage(
         PackPage.blocks(part.now().stream().map(MinutesPage::labelAsCurrent).toList()),
         part.text(),
         part.by(),
-        view.writes() ? address + Urls.of("parts", part.id()) : "");
+        view.canEdit() ? address + Urls.of("parts", part.id()) : "");
   }
 
   /** Renames a table of current values, so that no two tables on the page share a name. */

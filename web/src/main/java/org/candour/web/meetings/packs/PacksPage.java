@@ -34,8 +34,8 @@ public record PacksPage(
         view.title(),
         layout.address(),
         view.packs().stream().map(pack -> line(pack, layout)).toList(),
-        view.fresh(),
-        view.makes(),
+        view.newParts(),
+        view.canCreate(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
         layout.canSend()
             && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),

@@ -77,7 +77,7 @@ public class WebhooksController extends AbstractController {
   }
 
   private Response confirm(Caller caller, WebhookCommand command, WebhooksView view) {
-    if (view.made().isPresent()) {
+    if (view.newSecret().isPresent()) {
       // A new secret is shown only in this response, so do not redirect.
       return flow(caller, view, FlashMessage.textFor("recorded")).show();
     }

@@ -56,8 +56,8 @@ public record WebhooksPage(
     return new WebhooksPage(
         address(caller),
         sends,
-        view.made().map(NewSecret::server).orElse(""),
-        view.made().map(newSecret -> newSecret.secret().encode()).orElse(""),
+        view.newSecret().map(NewSecret::server).orElse(""),
+        view.newSecret().map(newSecret -> newSecret.secret().encode()).orElse(""),
         view.programs().stream().map(WebhooksPage::subscription).toList(),
         view.undelivered().stream().map(undelivered -> row(undelivered, base)).toList(),
         Arrays.stream(ChangeKind.values())

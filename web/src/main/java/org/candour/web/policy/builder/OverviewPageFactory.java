@@ -136,7 +136,7 @@ record OverviewPageFactory(
                     summary.limit(limit),
                     limit
                         .extension()
-                        .map(TimeLimit.Extension::who)
+                        .map(TimeLimit.Extension::authorityNames)
                         .map(Sentence::capitalise)
                         .orElse("No one"))));
       }

@@ -167,7 +167,7 @@ public record ClosureImpactSection(
         moved.reference(),
         href(moved.reference(), caller),
         due.stepName(),
-        due.owesName(),
+        due.responsiblePartyName(),
         day(date.before(), "Not due"),
         day(date.after(), "No longer due"),
         due.rule().id().value());

@@ -71,7 +71,7 @@ public record SubmitDraftPage(
 
   private static String approvers(Caller caller, List<String> eligible) {
     List<String> posts =
-        caller.framework().approving().stream()
+        caller.framework().approvingPosts().stream()
             .map(caller.framework().register()::postName)
             .toList();
     return posts.isEmpty()

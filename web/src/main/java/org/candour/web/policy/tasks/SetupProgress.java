@@ -93,7 +93,7 @@ record SetupProgress(
 
   List<SetupStep> launchSteps() {
     String approverRole =
-        (first.approving().isEmpty() ? first.businessUnitPosts() : first.approving())
+        (first.approvingPosts().isEmpty() ? first.businessUnitPosts() : first.approvingPosts())
             .stream().sorted().findFirst().map(first.register()::postName).orElse("");
     return List.of(
         new SetupStep(

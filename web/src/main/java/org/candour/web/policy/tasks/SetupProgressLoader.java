@@ -90,7 +90,7 @@ public class SetupProgressLoader {
     }
     Framework current = caller.framework();
     Set<String> posts =
-        current.approving().isEmpty() ? current.businessUnitPosts() : current.approving();
+        current.approvingPosts().isEmpty() ? current.businessUnitPosts() : current.approvingPosts();
     return appointments.stream()
             .anyMatch(status -> status.awaitsAcceptance() && holdsOneOf(status, posts))
         ? Status.INVITED

@@ -45,7 +45,7 @@ public record ActionLine(
         view.reference(),
         view.inCase() ? base : "",
         action.description().displayText(),
-        view.whose(),
+        view.ownerName(),
         LondonTime.format(action.by()),
         badge(view, today),
         view.isDone() ? "" : view.latestReport(),

@@ -101,7 +101,7 @@ public record ActionPage(
   private static List<Update> updates(ActionView view) {
     List<Update> updates = new ArrayList<>();
     for (ActionStatus.Update update : view.action().updates()) {
-      ActionStatus.State state = update.came();
+      ActionStatus.State state = update.resultingState();
       updates.add(
           new Update(
               state == ActionStatus.State.AGREED ? "Accepted by the owner" : state.displayText(),

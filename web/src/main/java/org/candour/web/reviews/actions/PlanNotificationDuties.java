@@ -32,7 +32,7 @@ final class PlanNotificationDuties {
     Step.Obligation duty = (Step.Obligation) step.step();
     return new Duty(
         duty.name(),
-        Sentence.and(duty.told()),
+        Sentence.and(duty.recipientNames()),
         duty.owner().name(),
         step.met().map(when -> "Completed on " + when.displayText()).orElse("Not started"),
         duty.rule().id().value());

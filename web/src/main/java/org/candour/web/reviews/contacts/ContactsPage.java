@@ -146,7 +146,7 @@ public record ContactsPage(
       boolean offered =
           view.isEditable()
               && view.caseView()
-                  .theirs()
+                  .assignedTasks()
                   .contains(
                       new AssignedTask(
                           step.review().review(), step.status().step().id(), Offer.Act.DO));

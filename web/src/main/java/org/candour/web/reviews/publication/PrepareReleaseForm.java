@@ -84,7 +84,7 @@ final class PrepareReleaseForm {
             .filter(finding -> finding.review().equals(review))
             .flatMap(finding -> finding.filed().themes().stream())
             .distinct()
-            .limit(Themes.MOST)
+            .limit(Themes.MAX_CHOSEN)
             .toList();
     String reviewers = String.join(" and ", Commission.in(view.history(), review).reviewerNames());
     return FormData.empty().with(THEMES.name(), themes).with(REVIEWER.name(), reviewers);

@@ -161,7 +161,7 @@ public class AttentionLinks {
         .map(
             waiting ->
                 Link.to(
-                    (waiting.back() ? "Change the returned minutes: " : "Confirm the minutes: ")
+                    (waiting.returned() ? "Change the returned minutes: " : "Confirm the minutes: ")
                         + waiting.bodyName()
                         + ", "
                         + waiting.startsAt().displayText(),

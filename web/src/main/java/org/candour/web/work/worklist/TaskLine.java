@@ -34,7 +34,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
         row.reference().isEmpty()
             ? row.title()
             : about(row.task().map(ListRows.Task::subject).orElse(""), row.reference()),
-        caller.agencies().size() > 1 && !action ? row.owesName() : "",
+        caller.agencies().size() > 1 && !action ? row.responsiblePartyName() : "",
         awaitsCheck
             ? new DueLabel(row.status().orElseThrow(), "soon")
             : DueLabel.of(row.dueBefore(), passed && !row.overdue(), Optional.empty(), now));

@@ -106,7 +106,7 @@ public record WorkPage(
             .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now)),
         LondonTime.format(Badge.lastDay(row.dueBefore()))
             + row.closed().map(why -> " (" + why + ")").orElse(""),
-        row.owesName(),
+        row.responsiblePartyName(),
         row.mine(),
         row.unassignedReason().orElse(""));
   }

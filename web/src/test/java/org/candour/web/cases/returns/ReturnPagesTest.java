@@ -211,7 +211,7 @@ class ReturnPagesTest {
     ReturnView saved =
         new ReturnView(
             blank.inCase(),
-            blank.at(),
+            blank.locator(),
             blank.agencyName(),
             blank.status(),
             blank.askedQuestions(),
@@ -294,7 +294,7 @@ class ReturnPagesTest {
     ReturnView view =
         ReturnViewFixture.of(
             died.inCase(),
-            died.at(),
+            died.locator(),
             "The police",
             died.status(),
             opposite,

@@ -107,7 +107,7 @@ class RepeatingGroupRowsTest {
     void with_the_entries_that_are_filled_and_room_for_more() {
       Question empty = question(formData());
       assertEquals(2, empty.entries().stream().filter(Question.Entry::shown).count());
-      assertEquals(Field.MOST - 2, empty.more().size());
+      assertEquals(Field.DEFAULT_MAX_ROWS - 2, empty.more().size());
       Question third = question(formData("-3-name", "Ann"));
       assertEquals(3, third.entries().stream().filter(Question.Entry::shown).count());
       assertEquals("Ann", third.entries().get(2).questions().get(0).value());

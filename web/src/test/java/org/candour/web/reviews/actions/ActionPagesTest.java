@@ -53,7 +53,7 @@ class ActionPagesTest {
 
   private static Optional<String> from(CasePageFixture scenes) {
     return scenes.type.steps().stream()
-        .filter(step -> step instanceof Step.Obligation duty && !duty.tells().isEmpty())
+        .filter(step -> step instanceof Step.Obligation duty && !duty.recipients().isEmpty())
         .flatMap(step -> step.guard().prerequisites())
         .map(after -> after.step())
         .findFirst();

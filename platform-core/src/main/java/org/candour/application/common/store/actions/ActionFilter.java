@@ -15,7 +15,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * @param type the type of review that the action came from
  * @param states the states to include
  * @param before matches actions due before this date
- * @param theirs whether to include only actions assigned to the caller
+ * @param onlyAssignedToCaller whether to include only actions assigned to the caller
  * @param alternatives other filters, whose matches are listed too
  */
 public record ActionFilter(
@@ -23,7 +23,7 @@ public record ActionFilter(
     Optional<String> type,
     Set<State> states,
     Optional<LocalDate> before,
-    boolean theirs,
+    boolean onlyAssignedToCaller,
     List<ActionFilter> alternatives) {
   public ActionFilter {
     states = Set.copyOf(states);
@@ -35,13 +35,13 @@ public record ActionFilter(
       Optional<String> type,
       Set<State> states,
       Optional<LocalDate> before,
-      boolean theirs) {
-    this(agency, type, states, before, theirs, List.of());
+      boolean onlyAssignedToCaller) {
+    this(agency, type, states, before, onlyAssignedToCaller, List.of());
   }
 
   /** Returns a copy with these alternatives. */
   public ActionFilter or(List<ActionFilter> others) {
-    return new ActionFilter(agency, type, states, before, theirs, others);
+    return new ActionFilter(agency, type, states, before, onlyAssignedToCaller, others);
   }
 
   public static ActionFilter all() {
@@ -60,12 +60,13 @@ public record ActionFilter(
         type,
         Arrays.stream(State.values()).filter(condition).collect(Collectors.toSet()),
         before,
-        theirs,
+        onlyAssignedToCaller,
         alternatives);
   }
 
   public ActionFilter before(LocalDate day) {
-    return new ActionFilter(agency, type, states, Optional.of(day), theirs, alternatives);
+    return new ActionFilter(
+        agency, type, states, Optional.of(day), onlyAssignedToCaller, alternatives);
   }
 
   /** Returns a copy restricted to actions assigned to the caller. */

@@ -3,6 +3,6 @@ package org.candour.application.common.store.actions;
 /**
  * An action in a cross-case list, with its case reference.
  *
- * @param theirs whether it is assigned to the caller
+ * @param assignedToCaller whether it is assigned to the caller
  */
-public record ActionItem(String reference, ActionRow row, boolean theirs) {}
+public record ActionItem(String reference, ActionRow row, boolean assignedToCaller) {}
