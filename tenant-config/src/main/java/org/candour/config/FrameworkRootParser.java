@@ -88,7 +88,7 @@ final class FrameworkRootParser {
             appointmentQuestions);
     Map<String, ReviewType> reviews = new ReviewParser(context).reviews(root);
     Map<String, EscalationPath> escalationPaths =
-        root.subsections("ladders", new EscalationPathParser(context)::ladder);
+        root.subsections("ladders", new EscalationPathParser(context)::parse);
     Map<String, Rule> rules = context.rules().all();
     Map<String, RecurringDuty> duties = context.duties().all();
     Map<String, Occasion> occasions =

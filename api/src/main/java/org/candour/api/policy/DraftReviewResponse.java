@@ -63,7 +63,7 @@ public record DraftReviewResponse(
                 open ->
                     new QuestionResponse(
                         open.id(),
-                        open.asks(),
+                        open.prompt(),
                         open.details(),
                         open.choices(),
                         Optional.of(open.textLabel()).filter(label -> !label.isEmpty()),

@@ -49,7 +49,7 @@ public record PathwaysResponse(List<PathwayOutline> pathways) implements JsonRes
                     new PathwayStepOutline(
                         summary.step().id(),
                         summary.name(),
-                        summary.who(),
+                        summary.owner(),
                         summary.deadline(),
                         PathwayGraph.linkCodes(PathwayGraph.links(summary.step())),
                         dates.due(summary.step()),

@@ -11,15 +11,15 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.store.Store;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FailureReasons;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -31,10 +31,12 @@ class OneMechanismTest {
 
   @Test
   void only_the_form_flow_turns_a_failed_command_into_a_page() {
-    assertThat(classes(WEB, uses(Outcome.Changed.class).or(uses(Outcome.KeyReused.class))))
-        .containsExactly("FormFlow");
-    assertThat(classes(WEB, calls(PageResponses.class, "render").or(calls(Page.class, "failing"))))
+    assertThat(classes(WEB, uses(FailureReasons.class)))
+        .as("an upload collects the reasons for each of its files")
+        .containsExactlyInAnyOrder("FormFlow", "FileUploadHandler");
+    assertThat(classes(WEB, calls(PageResponses.class, "render")))
         .containsExactlyInAnyOrder("FormFlow", "PageResponses");
+    assertThat(classes(WEB, calls(ErrorSummary.class, "of"))).containsExactly("FormView");
   }
 
   @Test
@@ -61,9 +63,7 @@ class OneMechanismTest {
   @Test
   void pages_and_resources_do_not_work_out_permissions_from_roles() {
     assertThat(classes(WEB, calls(Caller.class, "inBusinessUnit"))).isEmpty();
-    assertThat(classes(API, calls(Caller.class, "inBusinessUnit")))
-        .as("it reports the role")
-        .containsExactly("CallerResource");
+    assertThat(classes(API, calls(Caller.class, "inBusinessUnit"))).isEmpty();
   }
 
   @Test

@@ -20,7 +20,7 @@ public final class EscalationPathParser {
     this.context = context;
   }
 
-  public EscalationPath ladder(YamlSection section) {
+  public EscalationPath parse(YamlSection section) {
     Rule rule = context.rules().of(section);
     return new EscalationPath(
         section.id(),

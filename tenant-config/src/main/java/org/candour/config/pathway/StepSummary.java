@@ -33,7 +33,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     return step.labels().task().orElse(step.name());
   }
 
-  public String who() {
+  public String owner() {
     return Sentence.capitalise(step.owner().name());
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
  * A question for the author of a draft.
  *
  * @param id identifies it while the draft stays the same
- * @param asks the question, with what prompted it
+ * @param prompt the question, with what prompted it
  * @param details further lines that explain it
  * @param at the document path at which the policy can be changed instead; empty if there is none
  * @param choices the possible answers; empty if it only takes text
@@ -17,7 +17,7 @@ import java.util.List;
 public record DraftQuestion(
     String id,
     Kind kind,
-    String asks,
+    String prompt,
     List<String> details,
     String at,
     List<Choice> choices,

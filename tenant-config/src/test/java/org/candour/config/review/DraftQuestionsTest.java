@@ -71,7 +71,7 @@ class DraftQuestionsTest {
     DraftQuestions questions = DraftQuestions.raisedBy(parsed(BASE), parsed(base), parsed(draft));
 
     assertThat(questions.all())
-        .extracting(DraftQuestion::asks)
+        .extracting(DraftQuestion::prompt)
         .containsExactly("Is “Referrer told” still needed when the review ends?");
     assertThat(questions.unanswered(Map.of())).as("it carries a national rule").hasSize(1);
     for (String choice : List.of("keep", "skip")) {
@@ -87,7 +87,7 @@ class DraftQuestionsTest {
 
     assertThat(questions.all())
         .singleElement()
-        .extracting(DraftQuestion::asks)
+        .extracting(DraftQuestion::prompt)
         .asString()
         .startsWith("The national rule says 5 working days, but")
         .contains("is set to 3 working days.");
@@ -125,7 +125,7 @@ class DraftQuestionsTest {
           DraftQuestions.none().withSharedRules(editable(edit.text()), edit.detached());
       assertThat(questions.all())
           .singleElement()
-          .extracting(DraftQuestion::asks)
+          .extracting(DraftQuestion::prompt)
           .asString()
           .matches(".*only here, or in all \\d+ places\\?");
       Map<String, Rule> everywhere = rules(answer(questions, edit.text(), "everywhere"));

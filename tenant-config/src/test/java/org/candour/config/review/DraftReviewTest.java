@@ -50,7 +50,7 @@ class DraftReviewTest {
     assertThat(runner.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
     assertThat(runner.failing()).extracting(ExampleResult::summary).isEmpty();
     return asked.stream()
-        .map(question -> question.asks() + " " + question.choices().get(0).label())
+        .map(question -> question.prompt() + " " + question.choices().get(0).label())
         .toList();
   }
 

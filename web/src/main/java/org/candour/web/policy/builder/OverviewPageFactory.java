@@ -103,7 +103,7 @@ record OverviewPageFactory(
             new Line(
                 Link.to(summary.name(), builder(path(type, step) + ".asks")),
                 List.of(
-                    summary.who(),
+                    summary.owner(),
                     Integer.toString(step.questions().size()),
                     required(step.questions()))));
       }
@@ -122,7 +122,7 @@ record OverviewPageFactory(
       StepSummary summary = new StepSummary(framework, type, step);
       Link first = Link.to(summary.name(), builder(path(type, step)) + "#group-deadline");
       if (step.limits().isEmpty() && review.isPresent()) {
-        lines.add(new Line(first, List.of(summary.who(), StepSummary.NOT_SET, "No one")));
+        lines.add(new Line(first, List.of(summary.owner(), StepSummary.NOT_SET, "No one")));
       }
       for (TimeLimit limit : step.limits()) {
         String form =
@@ -132,7 +132,7 @@ record OverviewPageFactory(
             new Line(
                 limit.equals(step.limits().get(0)) ? first : Link.to(summary.name(), form),
                 List.of(
-                    summary.who(),
+                    summary.owner(),
                     summary.limit(limit),
                     limit
                         .extension()

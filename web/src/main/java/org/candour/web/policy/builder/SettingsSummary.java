@@ -107,7 +107,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
   private List<SummaryRow> step(Step step) {
     StepSummary summary = new StepSummary(framework, review, step);
     List<SummaryRow> rows = new ArrayList<>();
-    rows.add(new SummaryRow("Who", summary.who(), "#group-about"));
+    rows.add(new SummaryRow("Who", summary.owner(), "#group-about"));
     if (step.owner() instanceof Owner.OfBody panel && !summary.quorum().isEmpty()) {
       rows.add(
           new SummaryRow(

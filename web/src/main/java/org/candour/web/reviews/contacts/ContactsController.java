@@ -172,7 +172,7 @@ public class ContactsController extends AbstractController {
         forms.closingFlow(promise), data, () -> forms.closingCommand(promise, data), forms.back());
   }
 
-  private Response changeDetails(ContactDetailsForm form, FormData data) {
+  private Response changeDetails(FamilyContactDetailsForm form, FormData data) {
     Optional<CaseCommand> command = form.command(data);
     if (command.isEmpty()) {
       return form.flow().ifValid(data, () -> PageResponses.redirectTo(form.back()));
@@ -189,10 +189,10 @@ public class ContactsController extends AbstractController {
         FlashMessage.RECORDED);
   }
 
-  private static ContactDetailsForm detailsForm(ContactsView view, String member) {
+  private static FamilyContactDetailsForm detailsForm(ContactsView view, String member) {
     Optional<Contact> unlisted =
         ContactsPage.unlistedSubject(view).filter(subject -> subject.id().equals(member));
-    return new ContactDetailsForm(view, unlisted.orElseGet(() -> listedPerson(view, member)));
+    return new FamilyContactDetailsForm(view, unlisted.orElseGet(() -> listedPerson(view, member)));
   }
 
   private static FormFlow stepFlow(ContactLogForms forms, ReviewStepKey key) {

@@ -131,7 +131,8 @@ class ContactPagesTest {
                             new Value.Text("01632 960 001"),
                             "language",
                             new Value.Text("Polish")))));
-    ContactDetailsForm details = new ContactDetailsForm(view, view.contacts().people().get(0));
+    FamilyContactDetailsForm details =
+        new FamilyContactDetailsForm(view, view.contacts().people().get(0));
 
     assertThat(TestPageRenderer.html(details.flow().show())).contains("value=\"Polish\"");
     assertThat(details.command(formData("telephone", "01632 960 001", "language", "Polish")))

@@ -19,7 +19,7 @@ import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 
 /** The form that changes a person's contact details. It saves only what its user edited. */
-record ContactDetailsForm(ContactsView view, Contact person) {
+record FamilyContactDetailsForm(ContactsView view, Contact person) {
 
   public record View(
       FormFrame frame, String person, List<Question> questions, String fingerprints) {}
