@@ -148,7 +148,8 @@ public final class Gaps {
           && ReturnContent.isPresent(sent, journal.known());
     }
     if (gap.description().equals(WITHOUT_CHAIR)) {
-      return journal.known().stream()
+      return journal
+          .active()
           .anyMatch(
               other ->
                   other.event() instanceof DecisionEvent.AttendanceCorrected corrected
@@ -186,7 +187,8 @@ public final class Gaps {
   }
 
   private static boolean isReleased(KnownEntry known, Journal journal) {
-    return journal.known().stream()
+    return journal
+        .active()
         .anyMatch(
             other ->
                 other.event() instanceof PublicationEvent.ReleasePublished published
@@ -233,7 +235,8 @@ public final class Gaps {
   }
 
   private static boolean hasDeclared(PersonId person, Journal journal) {
-    return journal.known().stream()
+    return journal
+        .active()
         .anyMatch(
             entry ->
                 entry.event() instanceof AccessEvent.DeclarationsMade made

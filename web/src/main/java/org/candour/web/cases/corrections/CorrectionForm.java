@@ -131,8 +131,9 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   /** A withdrawal has no new value, so its check page is also its form. */
   private String inputTemplate() {
     if (withdraws()) {
-      boolean startsAgain = formData.is("stage", "change") || WHY.error(formData).isPresent();
-      return startsAgain ? "cases/corrections/choose.vm" : "cases/corrections/check.vm";
+      return formData.is("stage", "change")
+          ? "cases/corrections/choose.vm"
+          : "cases/corrections/check.vm";
     }
     return hasSelection() ? "cases/corrections/value.vm" : "cases/corrections/choose.vm";
   }

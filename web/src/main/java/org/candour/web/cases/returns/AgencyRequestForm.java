@@ -33,7 +33,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   /** The prefix of the field that selects a known person as an agency's contact. */
   static final String CONTACT = "contact-";
 
-  private static final Control<String> MESSAGE = Control.narrative("words", "The reason");
+  private static final Control<String> MESSAGE = Control.narrative("words", "The message");
 
   /** The due date for all, where the policy sets none. */
   private static final Control<LocalDate> DUE = Control.date("due", "The due date");
