@@ -2,7 +2,6 @@ package org.candour.config;
 
 import java.time.LocalDate;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,15 +29,13 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Post;
 import org.candour.domain.form.Field;
-import org.candour.domain.framework.AdditionalRules;
+import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.Occasion;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Paper;
-import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.CountingConvention;
 
@@ -80,40 +77,40 @@ final class FrameworkRootParser {
                 .orElse(LocalDate.EPOCH),
             root.text("changes"));
     Map<String, String> words = texts(root, "words");
-    Framework.Structure structure =
-        new Framework.Structure(
-            root.subsections("agencies", this::agency),
-            root.subsections("posts", this::post),
-            root.subsections("bodies", new BodyParser(context)::body),
-            appointmentQuestions);
+    Map<String, Agency> agencies = root.subsections("agencies", this::agency);
+    Map<String, Post> posts = root.subsections("posts", this::post);
+    Map<String, Constitution> bodies = root.subsections("bodies", new BodyParser(context)::body);
     Map<String, ReviewType> reviews = new ReviewParser(context).reviews(root);
     Map<String, EscalationPath> escalationPaths =
         root.subsections("ladders", new EscalationPathParser(context)::parse);
-    Map<String, Rule> rules = context.rules().all();
-    Map<String, RecurringDuty> duties = context.duties().all();
     Map<String, Occasion> occasions =
         root.subsections("occasions", new OccasionParser(context)::occasion);
     Map<String, Paper> papers = root.subsections("papers", new PaperParser(context)::paper);
     Map<String, String> tags = texts(root, "tags");
-    List<AdditionalRules> additionalRules = context.rules().additionalRules();
-    return new Framework(
-        edition,
-        new Framework.DayCounting(calendar.counting(), calendar.assumed(), calendar.bankHolidays()),
-        new Framework.Glossary(words, tags),
-        structure,
-        new Framework.Procedures(
-            facts,
-            reviews,
-            new CaseDutiesParser(context, context.caseDuties()).read(root),
-            escalationPaths,
-            papers),
-        new Framework.Rulebook(rules, additionalRules, duties, occasions),
+    Optional<ReviewType> caseDuties =
+        new CaseDutiesParser(context, context.caseDuties()).read(root);
+    Framework.Administration administration =
         new Framework.Administration(
             new AccessPolicyParser(context).access(root),
             approvingPosts(root),
             new RemindersParser(context).reminders(root).orElse(ReminderSchedule.defaults()),
             new RetentionParser(context).retention(root),
-            new LearningParser(context).learning(root)));
+            new LearningParser(context).learning(root));
+    // Any section can add rules and duties, so they are collected last.
+    Framework.Rulebook rulebook =
+        new Framework.Rulebook(
+            context.rules().all(),
+            context.rules().additionalRules(),
+            context.duties().all(),
+            occasions);
+    return new Framework(
+        edition,
+        new Framework.DayCounting(calendar.counting(), calendar.assumed(), calendar.bankHolidays()),
+        new Framework.Glossary(words, tags),
+        new Framework.Structure(agencies, posts, bodies, appointmentQuestions),
+        new Framework.Procedures(facts, reviews, caseDuties, escalationPaths, papers),
+        rulebook,
+        administration);
   }
 
   private Set<String> approvingPosts(YamlSection root) {

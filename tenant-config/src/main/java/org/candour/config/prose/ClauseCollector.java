@@ -83,7 +83,7 @@ final class ClauseCollector {
   private void add(Rule rule, PolicyStatement statement) {
     List<PolicyStatement> policyStatements =
         statementsByRule.computeIfAbsent(rule, r -> new ArrayList<>());
-    if (policyStatements.stream().noneMatch(statement::message)) {
+    if (policyStatements.stream().noneMatch(statement::hasSameWording)) {
       policyStatements.add(statement);
     }
   }

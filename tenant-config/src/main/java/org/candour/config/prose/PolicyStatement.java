@@ -19,7 +19,7 @@ public record PolicyStatement(
   }
 
   /** Returns whether the two have the same content, ignoring their paths. */
-  boolean message(PolicyStatement other) {
+  boolean hasSameWording(PolicyStatement other) {
     return topic.equals(other.topic) && message.equals(other.message) && parts.equals(other.parts);
   }
 
