@@ -33,17 +33,17 @@ public enum RateLimit {
 
   static final int OFFICE = 10;
 
-  private final int atOnce;
+  private final int burst;
   private final int perMinute;
 
   RateLimit(int burst, int perMinute) {
-    this.atOnce = burst;
+    this.burst = burst;
     this.perMinute = perMinute;
   }
 
   /** Returns the burst size for one user. */
   public int burst() {
-    return atOnce;
+    return burst;
   }
 
   /** Whether these requests also run inside the {@link Bulkhead}. */

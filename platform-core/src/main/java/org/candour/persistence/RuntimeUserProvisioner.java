@@ -27,15 +27,15 @@ record RuntimeUserProvisioner(Connection owner, String address, String user, Str
     String account = account();
     // without any grant it could not connect to the database to list its grants
     execute("grant " + grantClause("SELECT partnership") + " to " + account);
-    Set<String> has = currentGrants();
+    Set<String> granted = currentGrants();
     Set<String> wanted = TableGrants.lines();
-    for (String line : has) {
+    for (String line : granted) {
       if (!wanted.contains(line)) {
         execute("revoke " + grantClause(line) + " from " + account);
       }
     }
     for (String line : wanted) {
-      if (!has.contains(line)) {
+      if (!granted.contains(line)) {
         execute("grant " + grantClause(line) + " to " + account);
       }
     }

@@ -269,11 +269,11 @@ class LeastDisclosureTest {
             .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
 
     assertThat(
-            Engine.mayDeclareConflicts(early.caseFile(), early.assessment(), PeopleFixtures.CHIEF))
+            Engine.canDeclareConflicts(early.caseFile(), early.assessment(), PeopleFixtures.CHIEF))
         .isFalse();
     assertThat(journal(early, PeopleFixtures.CHIEF)).doesNotContain("POLICE-RETURN");
     assertThat(
-            Engine.mayDeclareConflicts(
+            Engine.canDeclareConflicts(
                 decided.caseFile(), decided.assessment(), PeopleFixtures.CHIEF))
         .isTrue();
     assertThat(journal(decided, PeopleFixtures.CHIEF)).contains("POLICE-RETURN");

@@ -48,7 +48,7 @@ public record NoticesResponse(List<Notice> notices) implements JsonResponse {
               .map(
                   sending ->
                       new Sent(sending.since(), named(sending.waits()), named(sending.failed()))),
-          noticeView.told().map(notified -> named(notified.people())));
+          noticeView.alreadyNotified().map(notified -> named(notified.people())));
     }
   }
 

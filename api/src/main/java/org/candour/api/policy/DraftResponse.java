@@ -90,6 +90,6 @@ public record DraftResponse(
         read.frameworkErrors().stream().map(DefectResponse::of).toList(),
         read.warnings().stream().map(DefectResponse::of).toList(),
         draft.revisions().stream().map(revisionRow -> SaveResponse.of(revisionRow, draft)).toList(),
-        draft.clashes());
+        draft.conflicts());
   }
 }

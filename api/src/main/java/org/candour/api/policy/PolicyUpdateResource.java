@@ -31,7 +31,7 @@ public class PolicyUpdateResource extends AbstractResource {
   @RateLimited(RateLimit.POLICY)
   public UpdateResponse get() {
     TenantUser user = caller().user();
-    if (!draftService.maySeeDrafts(user)) {
+    if (!draftService.canSeeDrafts(user)) {
       throw ProblemException.notFound();
     }
     return new UpdateResponse(policyUpdateService.offer(user).map(OfferResponse::of));

@@ -69,7 +69,7 @@ class StalePolicyFileTest {
 
     PolicyImportResult same = sent(office, view, file.replace(SCHOOLS, "Schools"));
     assertTrue(same.needsConfirmation(), "both changed one part");
-    assertEquals(1, same.clashes().size());
+    assertEquals(1, same.conflicts().size());
 
     PolicyImportResult back = sent(office, view, file);
     assertTrue(back.needsConfirmation(), "nothing in it is new");

@@ -163,15 +163,15 @@ public record CaseCommandHandler(CommandContext context) {
    */
   public UpdatedCase refer(ReferralCommand.Refer refer) {
     String id = Ids.next(context.now());
-    List<JournalEntry> admitted =
+    List<JournalEntry> accepted =
         CommandContext.requireAccepted(
             Engine.validate(
                 context.data().asCaseFile(id, List.of()),
                 context.proposal(ReviewEventMapper.referralEvents(refer))));
     if (context.data().cases().isMatter(refer.type())) {
-      admitted = new DisclosureGate(context).pass(Optional.empty(), List.of(), admitted);
+      accepted = new DisclosureGate(context).pass(Optional.empty(), List.of(), accepted);
     }
-    Derived derived = derived(id, admitted);
+    Derived derived = derived(id, accepted);
     Optional<MatterType> matter =
         derived.after().matter().flatMap(review -> review.type().matter());
     if (derived.after().reviews().isEmpty()
@@ -189,10 +189,10 @@ public record CaseCommandHandler(CommandContext context) {
     JournalWriter writer = context.writer();
     writer.begin(id, derived.after());
     CaseListeners.publish(
-        context, new CaseUpdate(id, admitted, admitted, Optional.empty(), derived.after()));
+        context, new CaseUpdate(id, accepted, accepted, Optional.empty(), derived.after()));
     String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
-    List<JournalEntry> all = new ArrayList<>(admitted);
-    all.set(0, admitted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
+    List<JournalEntry> all = new ArrayList<>(accepted);
+    all.set(0, accepted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
     Assessment after = derived.after().withReference(reference);
     ByteString head =
         writer.append(

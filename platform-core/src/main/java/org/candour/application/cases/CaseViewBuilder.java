@@ -95,7 +95,7 @@ public record CaseViewBuilder(RequestContext request) {
     boolean decidesRequests = Engine.decidesAccessRequests(caseFile, current, by);
     return new CaseView.AccessManagement(
         decidesRequests
-            || (Engine.mayDeclareConflicts(caseFile, current, by)
+            || (Engine.canDeclareConflicts(caseFile, current, by)
                 && Engine.visibility(caseFile, current, by).reads(ReviewType.OF_CASE))
             || namesRepresentatives(caseFile, current),
         decidesRequests ? Engine.access(caseFile).waiting().size() : 0);

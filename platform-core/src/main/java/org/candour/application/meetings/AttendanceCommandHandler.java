@@ -151,16 +151,16 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * a decision, so it requires a member of the business unit with access to the case.
    */
   private PartnershipData.StoredJournal updateCases(
-      PartnershipData.StoredJournal after, BiPredicate<String, EventTime> which) {
-    return updateCases(after, which, this::requirePermission);
+      PartnershipData.StoredJournal after, BiPredicate<String, EventTime> filter) {
+    return updateCases(after, filter, this::requirePermission);
   }
 
   private void requirePermission(ItemStanding item) {
     CaseCommandHandler cases = work.cases();
-    boolean may =
+    boolean allowed =
         cases.context().caller().inBusinessUnit()
             && work.change().request().open(work.caseOf(item)).isPresent();
-    if (!may) {
+    if (!allowed) {
       throw RollbackException.refused(
           Reason.authority(
                   "Only the business unit can change the attendance once a decision has been recorded.")
@@ -171,13 +171,13 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
 
   private PartnershipData.StoredJournal updateCases(
       PartnershipData.StoredJournal after,
-      BiPredicate<String, EventTime> which,
+      BiPredicate<String, EventTime> filter,
       Consumer<ItemStanding> first) {
     BodyFile corrected = work.bodyFile(after, Optional.of(meeting));
     concluded(after)
         .forEach(
             (item, when) -> {
-              if (which.test(item, when)) {
+              if (filter.test(item, when)) {
                 Engine.assess(corrected, meeting, work.notAfterNow(when))
                     .flatMap(status -> status.item(item))
                     .ifPresent(
@@ -204,7 +204,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
 
   private void updateCase(ItemStanding item, PartnershipData.StoredJournal after) {
     CaseRow row = work.caseOf(item);
-    JournalEvent told =
+    JournalEvent correction =
         new DecisionEvent.AttendanceCorrected(
             item.review(),
             item.step(),
@@ -216,6 +216,6 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
     cases.append(
         row,
         cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id()),
-        List.of(told));
+        List.of(correction));
   }
 }

@@ -46,9 +46,9 @@ public record MeetingFiles(RequestContext request) {
   public static long attach(CommandContext context, String body, MeetingFileAttached event) {
     MeetingCommandHandler handler = entries(context, body, event.meeting());
     PartnershipData.StoredJournal journal = handler.journal();
-    List<JournalEntry> admitted = accept(handler, journal, event);
-    handler.append(journal, admitted);
-    return admitted.get(0).sequence();
+    List<JournalEntry> accepted = accept(handler, journal, event);
+    handler.append(journal, accepted);
+    return accepted.get(0).sequence();
   }
 
   private static MeetingCommandHandler entries(

@@ -186,11 +186,11 @@ record MeetingViewBuilder(RequestContext request) {
         expected.isEmpty() && !administers(status)
             ? MeetingDetails.NONE
             : MeetingDetails.of(status.meeting(), journal.entries()),
-        new MeetingView.Permissions(administers(status), mayChange(status, bodyFile), files));
+        new MeetingView.Permissions(administers(status), canChange(status, bodyFile), files));
   }
 
   /** Returns whether the engine would accept a cancellation from the caller now. */
-  private boolean mayChange(MeetingStatus status, BodyFile bodyFile) {
+  private boolean canChange(MeetingStatus status, BodyFile bodyFile) {
     JournalEvent off =
         new MeetingEvent.MeetingCalledOff(
             status.meeting(), Map.of("reason", new Value.Text("It is asked about.")));

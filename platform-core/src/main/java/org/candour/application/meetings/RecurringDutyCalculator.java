@@ -79,7 +79,7 @@ public record RecurringDutyCalculator(
     boolean member =
         authority.isScrutineer(by)
             || MeetingRecorders.includes(by, body, authority)
-            || duties.stream().anyMatch(duty -> mayDo(framework, by, duty));
+            || duties.stream().anyMatch(duty -> canDo(framework, by, duty));
     List<JournalEntry> visible =
         new BodyVisibility(by, member)
             .history(journal.entries(), entry -> entry.event() instanceof DutyEvent.DutyDone);
@@ -95,7 +95,7 @@ public record RecurringDutyCalculator(
             .orElse(List.of()),
         done(visible, true),
         done(visible, false),
-        duties.stream().filter(d -> mayDo(framework, by, d)).map(RecurringDuty::id).toList(),
+        duties.stream().filter(d -> canDo(framework, by, d)).map(RecurringDuty::id).toList(),
         data.names(),
         JournalWriter.tag(journal.head()).hex());
   }
@@ -119,7 +119,7 @@ public record RecurringDutyCalculator(
   }
 
   /** Permits the duty's owner, and the business unit, which may report on their behalf. */
-  private boolean mayDo(Framework framework, PersonId by, RecurringDuty duty) {
+  private boolean canDo(Framework framework, PersonId by, RecurringDuty duty) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
     return authority.isBusinessUnit(by)
         || duty.owner()

@@ -85,7 +85,7 @@ public record InvitationAcceptance(CommandRunner runner) {
         (data, tx, now) -> found(secret, new PartnershipJournal(partnership, tx, data, now)));
   }
 
-  /** The same for a signed-in account, which may be waiting or have been declined. */
+  /** Looks up a link for a signed-in account, which may be waiting or have been declined. */
   public Optional<Found> find(TenantUser user, AccountProfile profile, Secret secret) {
     PartnershipId partnership = user.partnership();
     return runner.found(
@@ -143,18 +143,18 @@ public record InvitationAcceptance(CommandRunner runner) {
         roster
             .accountRequest(link.invited(), claimant(link, roster, account))
             .map(AccountRequest::status);
-    LinkStatus standing = link.status();
+    LinkStatus status = link.status();
     Optional<PersonId> replaced = roster.movedBy(link.invited()).map(roster.accounts()::accountOf);
     if (open && replaced.equals(Optional.of(account))) {
-      standing = LinkStatus.CURRENT_ACCOUNT;
+      status = LinkStatus.CURRENT_ACCOUNT;
     } else if (request.equals(Optional.of(Status.PENDING)) && !(open && matches)) {
-      standing = LinkStatus.WAITING;
+      status = LinkStatus.WAITING;
     } else if (request.equals(Optional.of(Status.DECLINED)) && !open && !accepted) {
-      standing = LinkStatus.DECLINED;
+      status = LinkStatus.DECLINED;
     }
     return new Found(
         link.invited(),
-        standing,
+        status,
         link.partnership(),
         link.name(),
         link.account(),

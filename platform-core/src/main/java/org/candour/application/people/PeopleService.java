@@ -53,7 +53,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, PeopleService::accountsToConfirm).orElse(0);
   }
 
-  /** The same, within a request. */
+  /** Like {@link #accountsToConfirm(TenantUser)}, within an existing request. */
   public static int accountsToConfirm(RequestContext request) {
     return request.caller().canManageAccounts() && request.data().hasAccountRequests()
         ? PartnershipJournal.of(request).roster().pendingAccounts().size()

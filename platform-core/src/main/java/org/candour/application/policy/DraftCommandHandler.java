@@ -299,11 +299,11 @@ record DraftCommandHandler(DraftQueries queries) {
     PolicyTextService.Merged examples =
         queries.texts().merge(base.examples(), newest.examples(), policyText.examples());
     PolicyText both = new PolicyText(text.text(), examples.text());
-    List<MergeConflict> clashes = new ArrayList<>(text.clashes());
-    clashes.addAll(examples.clashes());
-    if (!clashes.isEmpty()) {
+    List<MergeConflict> conflicts = new ArrayList<>(text.conflicts());
+    conflicts.addAll(examples.conflicts());
+    if (!conflicts.isEmpty()) {
       throw new RollbackException(
-          new Outcome.Changed<>(queries.view(draft).withConflicts(both, clashes)));
+          new Outcome.Changed<>(queries.view(draft).withConflicts(both, conflicts)));
     }
     return both;
   }

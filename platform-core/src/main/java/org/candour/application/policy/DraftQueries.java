@@ -138,7 +138,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
   /**
    * Returns whether the caller may see drafts and proposals, as an author, approver or scrutineer.
    */
-  boolean maySeeDrafts() {
+  boolean canSeeDrafts() {
     return request.caller().canReadDrafts() || isApprover();
   }
 

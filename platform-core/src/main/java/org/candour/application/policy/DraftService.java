@@ -57,7 +57,7 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns whether the caller may see drafts. */
-  public boolean maySeeDrafts(TenantUser user) {
+  public boolean canSeeDrafts(TenantUser user) {
     return read(user, drafts -> Optional.of(true)).orElse(false);
   }
 
@@ -105,7 +105,7 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
             user,
             request -> {
               DraftQueries draftQueries = DraftQueries.of(request, queries.cache());
-              return draftQueries.maySeeDrafts() ? wanted.of(draftQueries) : Optional.<T>empty();
+              return draftQueries.canSeeDrafts() ? wanted.of(draftQueries) : Optional.<T>empty();
             })
         .flatMap(found -> found);
   }

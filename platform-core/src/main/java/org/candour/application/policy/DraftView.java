@@ -22,7 +22,7 @@ import org.candour.domain.tenancy.PersonNames;
  *     version's own base
  * @param following the later version to rebase it onto, if any
  * @param returned the entries that sent it back for changes, newest first
- * @param clashes the merge conflicts with concurrent changes that prevented a save
+ * @param conflicts the merge conflicts with concurrent changes that prevented a save
  */
 public record DraftView(
     DraftRow draft,
@@ -32,12 +32,12 @@ public record DraftView(
     int base,
     Optional<Integer> following,
     List<JournalEntry> returned,
-    List<PolicyTextService.MergeConflict> clashes) {
+    List<PolicyTextService.MergeConflict> conflicts) {
   public DraftView {
     revisions = List.copyOf(revisions);
     names = Map.copyOf(names);
     returned = List.copyOf(returned);
-    clashes = List.copyOf(clashes);
+    conflicts = List.copyOf(conflicts);
   }
 
   /**

@@ -29,28 +29,32 @@ record PolicyFileImporter(DraftQueries queries) {
    * Merges a file into a draft. The file's base is one of the draft's revisions or a published
    * version.
    *
-   * @param made substitutes the file into a text; returns empty if the text has no place for it
+   * @param withFile substitutes the file into a text; returns empty if the text has no place for it
    */
-  PolicyImportResult merge(DraftRow draft, Function<PolicyText, Optional<PolicyText>> made) {
+  PolicyImportResult merge(DraftRow draft, Function<PolicyText, Optional<PolicyText>> withFile) {
     PolicyText newest = queries.newest(draft);
-    PolicyText alone = made.apply(newest).orElseThrow();
+    PolicyText unmerged = withFile.apply(newest).orElseThrow();
     List<PolicyText> before =
-        before(draft, draft.revision() + 1)
-            .filter(policyText -> made.apply(policyText).isPresent())
+        textsBefore(draft, draft.revision() + 1)
+            .filter(policyText -> withFile.apply(policyText).isPresent())
             .toList();
-    List<PolicyText> policyTexts =
-        before.stream().flatMap(policyText -> made.apply(policyText).stream()).toList();
+    List<PolicyText> importedTexts =
+        before.stream().flatMap(policyText -> withFile.apply(policyText).stream()).toList();
     int nearest =
-        alone.equals(newest)
+        unmerged.equals(newest)
             ? before.size() - 1
-            : nearest(before, policyTexts, changedDocument(newest, alone));
-    return mergeWithBase(before.get(nearest), newest, policyTexts.get(nearest), alone);
+            : nearest(before, importedTexts, changedDocument(newest, unmerged));
+    return mergeWithBase(before.get(nearest), newest, importedTexts.get(nearest), unmerged);
   }
 
   private PolicyImportResult mergeWithBase(
-      PolicyText base, PolicyText newest, PolicyText policyText, PolicyText alone) {
+      PolicyText base, PolicyText newest, PolicyText policyText, PolicyText unmerged) {
     return PolicyImportResult.of(
-        queries.texts(), base, newest, queries.renumberNewRules(base, newest, policyText), alone);
+        queries.texts(),
+        base,
+        newest,
+        queries.renumberNewRules(base, newest, policyText),
+        unmerged);
   }
 
   /**
@@ -60,54 +64,53 @@ record PolicyFileImporter(DraftQueries queries) {
    * @param shown the revision shown in the form
    */
   Optional<PolicyImportResult> mergeOverForm(
-      DraftRow draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
+      DraftRow draft, int shown, Function<PolicyText, Optional<PolicyText>> withFile) {
     Optional<PolicyText> policyText = queries.text(draft.id(), shown);
     if (policyText.isEmpty()) {
       return Optional.empty();
     }
     PolicyText seen = policyText.get();
-    Optional<PolicyText> own =
-        made.apply(seen).filter(otherPolicyText -> !otherPolicyText.equals(seen));
+    Optional<PolicyText> own = withFile.apply(seen).filter(candidate -> !candidate.equals(seen));
     if (own.isEmpty()) {
       return Optional.empty();
     }
     List<PolicyText> bases = new ArrayList<>(List.of(seen));
-    int others = lastOfOthers(draft, shown);
-    if (others == 0) {
+    int lastByOthers = lastRevisionByOthers(draft, shown);
+    if (lastByOthers == 0) {
       // users may revert their own changes
       bases.add(
           queries
               .text(draft.id(), 1)
-              .filter(otherPolicyText -> made.apply(otherPolicyText).isPresent())
+              .filter(candidate -> withFile.apply(candidate).isPresent())
               .orElse(seen));
     }
-    int free = bases.size();
-    before(draft, Math.max(1, others))
-        .filter(otherPolicyText -> made.apply(otherPolicyText).isPresent())
+    int ownBaseCount = bases.size();
+    textsBefore(draft, Math.max(1, lastByOthers))
+        .filter(candidate -> withFile.apply(candidate).isPresent())
         .filter(
-            otherPolicyText ->
-                bases.subList(0, free).stream()
-                    .noneMatch(
-                        currentPolicyText ->
-                            queries.texts().same(otherPolicyText.text(), currentPolicyText.text())))
+            candidate ->
+                bases.subList(0, ownBaseCount).stream()
+                    .noneMatch(ownBase -> queries.texts().same(candidate.text(), ownBase.text())))
         .toList()
         .forEach(bases::add);
-    List<PolicyText> policyTexts =
-        bases.stream().flatMap(otherPolicyText -> made.apply(otherPolicyText).stream()).toList();
-    int nearest = nearest(bases, policyTexts, changedDocument(seen, own.get()));
+    List<PolicyText> importedTexts =
+        bases.stream().flatMap(candidate -> withFile.apply(candidate).stream()).toList();
+    int nearest = nearest(bases, importedTexts, changedDocument(seen, own.get()));
     PolicyText newest = queries.newest(draft);
-    return nearest < free
+    return nearest < ownBaseCount
         ? Optional.empty()
-        : made.apply(newest)
+        : withFile
+            .apply(newest)
             .map(
-                alone ->
-                    mergeWithBase(bases.get(nearest), newest, policyTexts.get(nearest), alone));
+                unmerged ->
+                    mergeWithBase(
+                        bases.get(nearest), newest, importedTexts.get(nearest), unmerged));
   }
 
   /**
    * Returns the last revision up to the given one that another user saved, or 0 if there is none.
    */
-  private int lastOfOthers(DraftRow draft, int shown) {
+  private int lastRevisionByOthers(DraftRow draft, int shown) {
     return queries.store().revisions(queries.partnership(), draft.id()).stream()
         .filter(
             revisionRow ->
@@ -119,7 +122,7 @@ record PolicyFileImporter(DraftQueries queries) {
   }
 
   /** Returns the texts of all versions and of the revisions before the given one. */
-  private Stream<PolicyText> before(DraftRow draft, int revision) {
+  private Stream<PolicyText> textsBefore(DraftRow draft, int revision) {
     return Stream.concat(
         published().stream().map(queries::withExamples),
         IntStream.range(1, revision)
@@ -128,15 +131,18 @@ record PolicyFileImporter(DraftQueries queries) {
   }
 
   /** Selects the document that changed: the policy text or its examples. */
-  private static Function<PolicyText, String> changedDocument(PolicyText was, PolicyText is) {
-    return was.text().equals(is.text()) ? PolicyText::examples : PolicyText::text;
+  private static Function<PolicyText, String> changedDocument(PolicyText before, PolicyText after) {
+    return before.text().equals(after.text()) ? PolicyText::examples : PolicyText::text;
   }
 
   private int nearest(
-      List<PolicyText> bases, List<PolicyText> made, Function<PolicyText, String> which) {
+      List<PolicyText> bases,
+      List<PolicyText> importedTexts,
+      Function<PolicyText, String> document) {
     return queries
         .texts()
-        .nearest(bases.stream().map(which).toList(), made.stream().map(which).toList());
+        .nearest(
+            bases.stream().map(document).toList(), importedTexts.stream().map(document).toList());
   }
 
   private List<StoredFramework> published() {
@@ -164,7 +170,7 @@ record PolicyFileImporter(DraftQueries queries) {
     List<StoredFramework> all = published();
     List<String> texts =
         all.stream().map(storedFramework -> storedFramework.text().utf8()).toList();
-    StoredFramework like =
+    StoredFramework mostSimilar =
         all.get(
             queries
                 .texts()
@@ -173,7 +179,7 @@ record PolicyFileImporter(DraftQueries queries) {
         all.stream()
             .filter(storedFramework -> storedFramework.version() == version(proposeText.text()))
             .findFirst()
-            .orElse(like);
+            .orElse(mostSimilar);
     PolicyText base = queries.withExamples(named);
     PolicyText newest = queries.published(before(proposeText.from())).orElseThrow();
     PolicyText policyText =
@@ -187,12 +193,12 @@ record PolicyFileImporter(DraftQueries queries) {
             newest,
             queries.renumberNewRules(base, newest, policyText),
             policyText);
-    return queries.texts().same(like.text().utf8(), base.text())
+    return queries.texts().same(mostSimilar.text().utf8(), base.text())
         ? text
         : text.lacking(
             queries
                 .texts()
-                .revertedChanges(like.text().utf8(), newest.text(), text.policy().text()));
+                .revertedChanges(mostSimilar.text().utf8(), newest.text(), text.policy().text()));
   }
 
   private static int version(String text) {

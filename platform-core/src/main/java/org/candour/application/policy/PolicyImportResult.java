@@ -17,20 +17,20 @@ import org.candour.domain.rule.Reason;
  * @param older whether others have changed anything since
  * @param needsConfirmation whether it would revert any of those changes, and so needs confirmation
  * @param undoes the sentences that would be reverted, in their current and resulting forms
- * @param clashes the sections changed by both sides, resolved in favour of the file
+ * @param conflicts the sections changed by both sides, resolved in favour of the file
  */
 public record PolicyImportResult(
     PolicyText policy,
     boolean older,
     boolean needsConfirmation,
     List<ChangedSentence> undoes,
-    List<MergeConflict> clashes) {
+    List<MergeConflict> conflicts) {
   /** The maximum number of reverted sentences reported. */
   private static final int MAX_REASONS = 20;
 
   public PolicyImportResult {
     undoes = List.copyOf(undoes);
-    clashes = List.copyOf(clashes);
+    conflicts = List.copyOf(conflicts);
   }
 
   /**
@@ -53,24 +53,26 @@ public record PolicyImportResult(
     PolicyTextService.Merged examples =
         texts.merge(base.examples(), newest.examples(), policyText.examples());
     PolicyText both = new PolicyText(text.text(), examples.text());
-    List<MergeConflict> clashes = new ArrayList<>(text.clashes());
-    clashes.addAll(examples.clashes());
-    if (clashes.isEmpty() && !same(texts, both, newest)) {
-      return new PolicyImportResult(both, true, false, List.of(), clashes);
+    List<MergeConflict> conflicts = new ArrayList<>(text.conflicts());
+    conflicts.addAll(examples.conflicts());
+    if (conflicts.isEmpty() && !same(texts, both, newest)) {
+      return new PolicyImportResult(both, true, false, List.of(), conflicts);
     }
     // a conflict, or the file adds nothing: it is stale, or the user wants to revert to it
-    PolicyText after = clashes.isEmpty() ? alone : both;
+    PolicyText after = conflicts.isEmpty() ? alone : both;
     return new PolicyImportResult(
         after,
         true,
         true,
         texts.revertedChanges(base.text(), newest.text(), after.text()),
-        clashes);
+        conflicts);
   }
 
   /** Returns a copy that also needs confirmation for reverting the given changes. */
   PolicyImportResult lacking(List<ChangedSentence> changes) {
-    return changes.isEmpty() ? this : new PolicyImportResult(policy, true, true, changes, clashes);
+    return changes.isEmpty()
+        ? this
+        : new PolicyImportResult(policy, true, true, changes, conflicts);
   }
 
   /** Returns why confirmation is needed: the first reverted changes, and a count of the rest. */
@@ -82,8 +84,7 @@ public record PolicyImportResult(
     if (undoes.isEmpty()) {
       sentences.add("Your text and a later version both change the same section.");
     } else if (unlisted > 0) {
-      sentences.add(
-          "Your text would also undo " + Plural.count(unlisted, "more change.", "more changes."));
+      sentences.add("Your text would also undo " + Plural.count(unlisted, "more change") + ".");
     }
     return sentences.stream()
         .map(

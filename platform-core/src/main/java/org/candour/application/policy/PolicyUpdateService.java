@@ -57,7 +57,7 @@ public record PolicyUpdateService(QueryRunner queries) {
             user,
             request ->
                 Optional.of(DraftQueries.of(request, queries.cache()))
-                    .filter(DraftQueries::maySeeDrafts)
+                    .filter(DraftQueries::canSeeDrafts)
                     .flatMap(OutdatedPolicy::of))
         .flatMap(found -> found);
   }

@@ -15,7 +15,9 @@ public record SetupTaskService(QueryRunner queries) {
     return queries.read(user, SetupTaskService::load).flatMap(left -> left);
   }
 
-  /** The same within a request, but empty unless the partnership started from a template. */
+  /**
+   * Like {@link #of}, within a request, but empty unless the partnership started from a template.
+   */
   public static Optional<SetupTaskState> begun(RequestContext request) {
     ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
     return request.caller().canEditPolicy()
@@ -43,14 +45,14 @@ public record SetupTaskService(QueryRunner queries) {
         .read(
             user,
             request -> {
-              boolean may = request.caller().canEditPolicy() && !request.caller().closed();
-              if (may) {
+              boolean allowed = request.caller().canEditPolicy() && !request.caller().closed();
+              if (allowed) {
                 request
                     .tx()
                     .repository(ProvisioningRepository.class)
                     .markReviewed(request.partnership(), sentence, request.person(), request.now());
               }
-              return may;
+              return allowed;
             })
         .orElse(false);
   }

@@ -274,9 +274,9 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
 
   /** Rejects an invalid text, because its version number and date cannot be set. */
   private void requireValid(String text) {
-    List<Reason> defects = queries.texts().errors(queries.partnership(), text);
-    if (!defects.isEmpty()) {
-      throw RollbackException.refused(defects);
+    List<Reason> errors = queries.texts().errors(queries.partnership(), text);
+    if (!errors.isEmpty()) {
+      throw RollbackException.refused(errors);
     }
   }
 

@@ -46,7 +46,7 @@ record VersionQueries(
   List<VersionView> all() {
     List<VersionView> all = new ArrayList<>();
     published.forEach(storedFramework -> all.add(view(storedFramework)));
-    if (queries.maySeeDrafts()) {
+    if (queries.canSeeDrafts()) {
       proposed.stream()
           .filter(proposedVersion -> !proposedVersion.approved())
           .reduce((older, newer) -> newer)
@@ -129,7 +129,7 @@ record VersionQueries(
                         && policyApproved.version() == version)
                     || (entry.event() instanceof PolicyReturned back
                         && back.version() == version
-                        && queries.maySeeDrafts())
+                        && queries.canSeeDrafts())
                     || (entry.event() instanceof PolicyWithdrawn policyWithdrawn
                         && policyWithdrawn.version() == version))
         .toList();
@@ -197,10 +197,10 @@ record VersionQueries(
 
   /** Returns the version itself or, if it was withdrawn, its nearest ancestor that was not. */
   int nearestNotWithdrawn(int version) {
-    int standing = version;
-    while (withdrawn.contains(standing)) {
-      standing = madeFrom(standing);
+    int candidate = version;
+    while (withdrawn.contains(candidate)) {
+      candidate = madeFrom(candidate);
     }
-    return standing;
+    return candidate;
   }
 }

@@ -12,7 +12,7 @@ final class Canvas {
   /** The width of an average character, as a percentage of a chart 480 pixels wide. */
   private static final double CHARACTER_WIDTH = 1.5;
 
-  /** The same on a phone, where a chart is about 300 pixels wide. */
+  /** Like {@link #CHARACTER_WIDTH}, on a phone, where a chart is about 300 pixels wide. */
   private static final double NARROW_CHARACTER_WIDTH = 2.2;
 
   private final List<Mark> marks = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.apache.pdfbox.pdmodel.interactive.form.PDField;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
 import org.apache.pdfbox.pdmodel.interactive.form.PDVariableText;
 
-/** Draws the answers of a PDF form that leaves this to the reader. */
+/** Draws the answers of a PDF form that leaves drawing them to the PDF viewer. */
 final class FormAppearances {
   private static final String FONT_FILE =
       "/net/sf/jasperreports/fonts/dejavu/DejaVuSansCondensed.ttf";

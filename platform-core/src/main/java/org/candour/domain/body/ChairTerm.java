@@ -81,10 +81,6 @@ public record ChairTerm(Period length, Optional<LocalDate> since, Ends ends) {
 
   static String describe(Period period) {
     long months = period.toTotalMonths();
-    return months % 12 == 0 ? plural(months / 12, "year") : plural(months, "month");
-  }
-
-  private static String plural(long count, String unit) {
-    return Plural.count(count, unit);
+    return months % 12 == 0 ? Plural.count(months / 12, "year") : Plural.count(months, "month");
   }
 }

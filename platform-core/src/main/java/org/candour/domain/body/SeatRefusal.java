@@ -57,8 +57,8 @@ record SeatRefusal(Seat seat, Register register) {
   }
 
   private String sinceClause(Facts facts) {
-    String limbs = subConditions(facts, Answer.YES);
-    return limbs.isEmpty() ? "" : ", because " + limbs;
+    String metConditions = subConditions(facts, Answer.YES);
+    return metConditions.isEmpty() ? "" : ", because " + metConditions;
   }
 
   private String subConditions(Facts facts, Answer answer) {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -108,12 +107,12 @@ public final class Chronology {
 
   /** Returns the entry's time of day if its time column starts with one, such as 14:35. */
   public static Optional<LocalTime> time(Map<String, Value> entry) {
-    Matcher clock =
+    Matcher matcher =
         TIME_PATTERN.matcher(
             Optional.ofNullable(entry.get(TIME)).map(Value::displayText).orElse(""));
-    return clock.matches()
+    return matcher.matches()
         ? Optional.of(
-            LocalTime.of(Integer.parseInt(clock.group(1)), Integer.parseInt(clock.group(2))))
+            LocalTime.of(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2))))
         : Optional.empty();
   }
 
@@ -135,7 +134,7 @@ public final class Chronology {
   /** Summarises the entries as a count and date range, since the full list could fill pages. */
   static String summary(Value.Rows entries) {
     int size = entries.rows().size();
-    String many = String.format(Locale.UK, "%,d %s", size, Plural.choose(size, "entry", "entries"));
+    String count = Plural.groupedCount(size, "entry", "entries");
     List<String> days =
         entries.rows().stream()
             .filter(entry -> day(entry).isPresent())
@@ -143,10 +142,10 @@ public final class Chronology {
             .flatMap(entry -> Optional.ofNullable(entry.get(DAY)).map(Value::displayText).stream())
             .toList();
     if (days.isEmpty()) {
-      return many;
+      return count;
     }
     String first = days.get(0);
     String last = days.get(days.size() - 1);
-    return many + (first.equals(last) ? ", of " + first : ", " + first + " to " + last);
+    return count + (first.equals(last) ? ", of " + first : ", " + first + " to " + last);
   }
 }

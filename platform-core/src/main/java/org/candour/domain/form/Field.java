@@ -194,19 +194,19 @@ public record Field(
 
   /** Validates a value as an answer to this question. Empty if it is valid. */
   public Optional<Reason> validate(Value value) {
-    Value otherValue = value.open();
-    if (otherValue instanceof Value.NotKnown || otherValue instanceof Value.Erased) {
+    Value opened = value.open();
+    if (opened instanceof Value.NotKnown || opened instanceof Value.Erased) {
       return Optional.empty();
     }
-    if (otherValue instanceof Value.Nil) {
+    if (opened instanceof Value.Nil) {
       return none.isPresent()
           ? Optional.empty()
           : Optional.of(Reason.input(id, "“" + label + "” cannot be answered with “none”."));
     }
-    if (!accepts(otherValue)) {
+    if (!accepts(opened)) {
       return Optional.of(Reason.input(id, "“" + label + "” " + kind.describeRequirement(options)));
     }
-    return otherValue instanceof Value.Rows rows ? validate(rows) : rejectBareYesOrNo(otherValue);
+    return opened instanceof Value.Rows rows ? validate(rows) : rejectBareYesOrNo(opened);
   }
 
   private boolean accepts(Value value) {
@@ -286,14 +286,14 @@ public record Field(
 
   /** Formats a value for display, using this field's labels for choices and for "none". */
   public String displayText(Value value) {
-    Value otherValue = value.open();
-    if (otherValue instanceof Value.Choice choice) {
+    Value opened = value.open();
+    if (opened instanceof Value.Choice choice) {
       return labelOf(choice.option());
     }
-    if (otherValue instanceof Value.Nil) {
-      return none.orElse(otherValue.displayText());
+    if (opened instanceof Value.Nil) {
+      return none.orElse(opened.displayText());
     }
-    if (otherValue instanceof Value.Rows rows) {
+    if (opened instanceof Value.Rows rows) {
       return kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : displayText(rows);
     }
     return value.displayText();

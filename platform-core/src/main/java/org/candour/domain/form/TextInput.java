@@ -40,7 +40,7 @@ public final class TextInput {
 
   /**
    * Normalises text for a field that may be a single line: it keeps its line breaks only if it has
-   * one that a keyboard makes.
+   * a carriage return or line feed.
    */
   public static String normalise(String text) {
     return text.contains("\n") || text.contains("\r") ? multiline(text) : singleLine(text);

@@ -459,9 +459,9 @@ public record Framework(
     return PartsById.of(posts()).derived("scrutinising", () -> postIds(Post::scrutineer));
   }
 
-  private Set<String> postIds(Predicate<Post> which) {
+  private Set<String> postIds(Predicate<Post> filter) {
     return posts().values().stream()
-        .filter(which)
+        .filter(filter)
         .map(Post::id)
         .collect(
             Collectors.collectingAndThen(
@@ -547,9 +547,9 @@ public record Framework(
   private Stream<Eligibility> seatEligibility(String body, String seat) {
     return body(body).stream()
         .flatMap(
-            otherBody ->
+            definition ->
                 Stream.concat(
-                    otherBody.seat(seat).map(Seat::eligibility).stream(),
-                    Stream.of(otherBody.eligibility())));
+                    definition.seat(seat).map(Seat::eligibility).stream(),
+                    Stream.of(definition.eligibility())));
   }
 }

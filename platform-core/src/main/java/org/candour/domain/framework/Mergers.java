@@ -73,11 +73,11 @@ public final class Mergers {
               ? Optional.of(versions.get(i + 1).inForceFrom().minusDays(1))
               : Optional.empty();
       for (Agency successor : version.policyAgencies()) {
-        Set<String> formers = new LinkedHashSet<>(successor.tookOver().keySet());
-        formers.removeAll(version.agencies().keySet());
-        for (Appointment held : formers.isEmpty() ? List.<Appointment>of() : recorded) {
-          if (formers.contains(held.agency()) || held.agency().equals(successor.id())) {
-            Stream.concat(Stream.of(successor.id()), formers.stream())
+        Set<String> predecessors = new LinkedHashSet<>(successor.tookOver().keySet());
+        predecessors.removeAll(version.agencies().keySet());
+        for (Appointment held : predecessors.isEmpty() ? List.<Appointment>of() : recorded) {
+          if (predecessors.contains(held.agency()) || held.agency().equals(successor.id())) {
+            Stream.concat(Stream.of(successor.id()), predecessors.stream())
                 .filter(agency -> !agency.equals(held.agency()))
                 .flatMap(agency -> at(agency, held, version, last).stream())
                 .forEach(implied::add);

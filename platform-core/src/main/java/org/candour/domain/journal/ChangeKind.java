@@ -26,14 +26,14 @@ public enum ChangeKind {
   ANSWERS_ERASED("Personal information is permanently erased"),
   CASE_CHANGED("Anything else is recorded in a case");
 
-  private final String message;
+  private final String description;
 
-  ChangeKind(String message) {
-    this.message = message;
+  ChangeKind(String description) {
+    this.description = description;
   }
 
   public String description() {
-    return message;
+    return description;
   }
 
   /** Returns the code published to API clients. */

@@ -140,9 +140,9 @@ public sealed interface Owner {
 
     @Override
     public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
-      Body otherBody = in.bodies().get(body);
-      return otherBody != null
-          && new SeatResolver(in.register(), otherBody, in.appointments())
+      Body definition = in.bodies().get(body);
+      return definition != null
+          && new SeatResolver(in.register(), definition, in.appointments())
               .of(person, name, day, in.facts())
               .seated();
     }
@@ -162,10 +162,14 @@ public sealed interface Owner {
 
     @Override
     public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
-      Body otherBody = in.bodies().get(body);
-      return otherBody != null
+      Body definition = in.bodies().get(body);
+      return definition != null
           && chairs(
-              otherBody, otherBody.chair().chair(in.facts(), day, in.register()), person, day, in);
+              definition,
+              definition.chair().chair(in.facts(), day, in.register()),
+              person,
+              day,
+              in);
     }
   }
 

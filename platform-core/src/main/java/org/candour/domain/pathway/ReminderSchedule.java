@@ -59,7 +59,8 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
 
     private RuleDescription describe() {
       String when =
-          Plural.count(days, "working day ", "working days ")
+          Plural.count(days, "working day")
+              + " "
               + (overdue ? "after the due date" : "before the due date");
       if (tells.isEmpty()) {
         return RuleDescription.of(when);

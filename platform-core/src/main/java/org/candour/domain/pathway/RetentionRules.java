@@ -39,9 +39,7 @@ public record RetentionRules(
     /** Formats the period, such as "25 years". */
     public String displayText() {
       int count = months % MONTHS_PER_YEAR == 0 ? months / MONTHS_PER_YEAR : months;
-      return count
-          + (months % MONTHS_PER_YEAR == 0 ? " year" : " month")
-          + Plural.choose(count, "", "s");
+      return Plural.count(count, months % MONTHS_PER_YEAR == 0 ? "year" : "month");
     }
 
     /** Returns the last day of retention. */

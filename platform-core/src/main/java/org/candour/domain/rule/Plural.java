@@ -1,5 +1,7 @@
 package org.candour.domain.rule;
 
+import java.util.Locale;
+
 /** Words that depend on a number. */
 public final class Plural {
   private Plural() {}
@@ -12,6 +14,16 @@ public final class Plural {
   /** Returns "1 entry is" or "2 entries are". */
   public static String count(long number, String singular, String plural) {
     return number + " " + choose(number, singular, plural);
+  }
+
+  /** Returns "1 row" or "1,200 rows", with the digits grouped. */
+  public static String groupedCount(long number, String noun) {
+    return groupedCount(number, noun, noun + "s");
+  }
+
+  /** Returns "1 entry" or "1,200 entries", with the digits grouped. */
+  public static String groupedCount(long number, String singular, String plural) {
+    return String.format(Locale.UK, "%,d %s", number, choose(number, singular, plural));
   }
 
   /** Returns the form that agrees with the number, such as "is" or "are". */

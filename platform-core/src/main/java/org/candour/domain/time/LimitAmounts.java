@@ -19,7 +19,7 @@ final class LimitAmounts {
 
   static String format(int count, String unit) {
     String number = count < GROUPED ? Integer.toString(count) : grouped(count);
-    return number + " " + unit + Plural.choose(count, "", "s");
+    return number + " " + Plural.choose(count, unit, unit + "s");
   }
 
   private static String grouped(int count) {

@@ -47,7 +47,9 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     return decisions().apply(person);
   }
 
-  /** The same from the person's profile at the assessment's time, which a list computes once. */
+  /**
+   * Decides access from the person's profile at the assessment's time, which a list computes once.
+   */
   public AccessDecision of(AccessProfile profile) {
     return decisions(person -> profile).apply(profile.person());
   }

@@ -56,11 +56,11 @@ record AgencyPartyCodes(
   private boolean standsIn(
       String agency, Optional<Body> body, Framework framework, AgencyStandIns standIns) {
     return body.map(
-            otherBody ->
-                !new SeatResolver(framework.register(), otherBody, appointmentsAt(agency))
+            definition ->
+                !new SeatResolver(framework.register(), definition, appointmentsAt(agency))
                         .carriedBy(person, authority.day())
                         .isEmpty()
-                    || !standIns.hasMembersOn(agency, otherBody, framework.register()))
+                    || !standIns.hasMembersOn(agency, definition, framework.register()))
         .orElse(true);
   }
 

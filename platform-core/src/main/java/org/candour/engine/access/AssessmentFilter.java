@@ -206,7 +206,7 @@ record AssessmentFilter(
   private StepStatus ownReturn(ReviewStatus review, StepStatus step) {
     Map<String, String> answers = new HashMap<>(step.byAgency());
     answers.keySet().removeIf(agency -> !reader.represents(agency));
-    boolean extendsIt = reader.mayExtend(review, step);
+    boolean extendsIt = reader.canExtend(review, step);
     List<StepDeadline> deadlines =
         step.due().stream()
             .filter(due -> extendsIt || due.agency().filter(reader::represents).isPresent())

@@ -137,7 +137,7 @@ final class CaseReader {
       return false;
     }
     return owns(review, step)
-        || mayExtend(review, step)
+        || canExtend(review, step)
         || ((step.step().items().people().isPresent()
                 || step.step().items().isFor(StepItems.ForEach.PROMISE))
             && contactHandlers().isLead(person));
@@ -226,7 +226,7 @@ final class CaseReader {
                                     hasTask(review, step) && !receivesReport(review, step.step())));
   }
 
-  boolean mayExtend(ReviewStatus review, StepStatus step) {
+  boolean canExtend(ReviewStatus review, StepStatus step) {
     return step.step().limits().stream()
         .flatMap(limit -> limit.extension().stream())
         .flatMap(TimeLimit.Extension::chain)

@@ -185,16 +185,16 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   }
 
   /** Whether a notice is meant for this person, or for an agency that they speak for. */
-  boolean includes(Owner told, PersonId person) {
+  boolean includes(Owner recipient, PersonId person) {
     Authority authority = authority();
-    if (told instanceof Owner.WhoeverReferred) {
+    if (recipient instanceof Owner.WhoeverReferred) {
       return authority.represents(person, review.agency());
     }
     return caseFile
         .frameworks()
         .version(review.version())
-        .flatMap(version -> agencies(told, version))
+        .flatMap(version -> agencies(recipient, version))
         .map(agencies -> agencies.stream().anyMatch(agency -> authority.represents(person, agency)))
-        .orElseGet(() -> people(told).contains(person));
+        .orElseGet(() -> people(recipient).contains(person));
   }
 }

@@ -13,7 +13,7 @@ public final class ReportAccess {
   private ReportAccess() {}
 
   /** Whether a person with this view of the case may read the report of one of its reviews. */
-  public static boolean mayRead(VisibleCase visible, ReviewStatus review) {
+  public static boolean canRead(VisibleCase visible, ReviewStatus review) {
     return visible.toDeclare().isEmpty()
         && !visible.limited().contains(review.review())
         && isUnrestricted(review, visible.papers(), visible.hiddenSteps());

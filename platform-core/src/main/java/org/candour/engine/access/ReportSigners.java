@@ -85,6 +85,6 @@ public record ReportSigners(
       return false;
     }
     VisibleCase visible = filter.of(now);
-    return !visible.toDeclare().isEmpty() || ReportAccess.mayRead(visible, review);
+    return !visible.toDeclare().isEmpty() || ReportAccess.canRead(visible, review);
   }
 }

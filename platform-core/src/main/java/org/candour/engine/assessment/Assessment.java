@@ -172,7 +172,7 @@ public record Assessment(
     return redacted(review -> review.without(unseen));
   }
 
-  /** The same with each review as it is shown to one reader. */
+  /** Returns a copy with each review as it is shown to one reader. */
   public Assessment redacted(UnaryOperator<ReviewStatus> redaction) {
     return new Assessment(times, details, pathways.mapReviews(redaction), concerns, plan);
   }

@@ -168,8 +168,8 @@ record StepDeadlineBuilder(
   /** Returns the agency's individual deadline, which overrides the common one. */
   private Optional<ExtensionCalculator.ExtendedDate> individualDeadline(
       Step step, TimeLimit limit, OwedBy owedBy) {
-    boolean has = !limit.target() && (limit.shape().hasDeadline() || isSetByCase(limit));
-    return has && owedBy.code().startsWith(AGENCY)
+    boolean hasDeadline = !limit.target() && (limit.shape().hasDeadline() || isSetByCase(limit));
+    return hasDeadline && owedBy.code().startsWith(AGENCY)
         ? review
             .individualDeadline(step.id(), owedBy.code().substring(AGENCY.length()))
             .map(

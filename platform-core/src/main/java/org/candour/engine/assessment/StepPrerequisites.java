@@ -18,8 +18,8 @@ public final class StepPrerequisites {
   private final Function<String, StepStatus> stepStatus;
   private final Map<String, PrerequisiteState> read = new HashMap<>();
 
-  public StepPrerequisites(Function<String, StepStatus> standing) {
-    this.stepStatus = standing;
+  public StepPrerequisites(Function<String, StepStatus> stepStatus) {
+    this.stepStatus = stepStatus;
   }
 
   /**
@@ -42,11 +42,11 @@ public final class StepPrerequisites {
   }
 
   private PrerequisiteState read(Step step) {
-    List<After> afters = step.guard().after();
+    List<After> prerequisites = step.guard().after();
     List<List<StepStatus>> first = new ArrayList<>();
     boolean closed = false;
-    boolean allClosed = !afters.isEmpty();
-    for (After after : afters) {
+    boolean allClosed = !prerequisites.isEmpty();
+    for (After after : prerequisites) {
       PrerequisiteState way = through(after);
       closed |= way.closed() && !after.outcomes().isEmpty();
       allClosed &= way.closed();

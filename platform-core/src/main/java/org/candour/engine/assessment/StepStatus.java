@@ -171,16 +171,16 @@ public record StepStatus(
   }
 
   /** Creates the status of a step with a deemed answer. */
-  static StepStatus deemed(Step step, DeemedAnswer silent, String label, int sentBack) {
+  static StepStatus deemed(Step step, DeemedAnswer deemedAnswer, String label, int sentBack) {
     Result result =
         new Result(
-            Optional.of(silent.outcome()),
+            Optional.of(deemedAnswer.outcome()),
             Optional.of(label),
             Optional.empty(),
-            Optional.of(silent.when()));
+            Optional.of(deemedAnswer.when()));
     return withoutDetails(step, State.MET, List.of())
         .with(result)
-        .withHistory(new EndorsementHistory(sentBack, Optional.of(silent)));
+        .withHistory(new EndorsementHistory(sentBack, Optional.of(deemedAnswer)));
   }
 
   private StepStatus withHistory(EndorsementHistory history) {

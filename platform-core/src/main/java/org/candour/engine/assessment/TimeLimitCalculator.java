@@ -195,11 +195,11 @@ record TimeLimitCalculator(
     List<CalculatedLimit> running = new ArrayList<>();
     List<String> waiting = new ArrayList<>();
     for (TimeLimitShape.Within within : earliest.of()) {
-      CalculatedLimit reckoned = within(within);
-      if (reckoned.closes().isPresent()) {
-        running.add(reckoned);
+      CalculatedLimit calculated = within(within);
+      if (calculated.closes().isPresent()) {
+        running.add(calculated);
       } else {
-        waiting.add(reckoned.message());
+        waiting.add(calculated.message());
       }
     }
     return running.isEmpty()

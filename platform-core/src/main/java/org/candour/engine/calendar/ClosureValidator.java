@@ -168,8 +168,7 @@ public record ClosureValidator(
       result.addViolation(Reason.input(REASON, "Enter why these should be working days again."));
     }
     closure.ifPresent(
-        otherClosure ->
-            requireApprovalIfRetroactive(otherClosure.from(), daysOpened.clears(), result));
+        reopened -> requireApprovalIfRetroactive(reopened.from(), daysOpened.clears(), result));
   }
 
   private static Optional<Reason> mayOpen(Closure closure) {

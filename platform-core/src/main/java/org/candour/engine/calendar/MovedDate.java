@@ -35,12 +35,12 @@ public record MovedDate(Optional<StepDeadline> before, Optional<StepDeadline> af
   }
 
   public Change change() {
-    boolean was = before.filter(MovedDate::overdue).isPresent();
-    boolean is = after.filter(MovedDate::overdue).isPresent();
-    if (was == is) {
+    boolean wasOverdue = before.filter(MovedDate::overdue).isPresent();
+    boolean isOverdue = after.filter(MovedDate::overdue).isPresent();
+    if (wasOverdue == isOverdue) {
       return Change.MOVES;
     }
-    if (was) {
+    if (wasOverdue) {
       return Change.NO_LONGER_OVERDUE;
     }
     return Change.BECOMES_OVERDUE;

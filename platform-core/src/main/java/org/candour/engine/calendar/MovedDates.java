@@ -44,20 +44,26 @@ public record MovedDates(List<MovedDate> all, List<DeadlineOrderConflict> outOfO
   }
 
   private static List<MovedDate> moved(Assessment before, Assessment after) {
-    Map<ObligationKey, Deque<StepDeadline>> then = new HashMap<>();
+    Map<ObligationKey, Deque<StepDeadline>> unmatched = new HashMap<>();
     dated(after)
         .forEach(
-            due -> then.computeIfAbsent(ObligationKey.of(due), w -> new ArrayDeque<>()).add(due));
+            due ->
+                unmatched
+                    .computeIfAbsent(ObligationKey.of(due), key -> new ArrayDeque<>())
+                    .add(due));
     List<MovedDate> moved = new ArrayList<>();
     for (StepDeadline due : dated(before)) {
-      Optional<StepDeadline> same =
-          Optional.ofNullable(then.get(ObligationKey.of(due))).map(Deque::poll);
-      if (!same.flatMap(StepDeadline::dueBefore).equals(due.dueBefore())
-          || same.filter(stepDeadline -> wouldMoveInOfficeDays(due, stepDeadline)).isPresent()) {
-        moved.add(new MovedDate(Optional.of(due), same));
+      Optional<StepDeadline> counterpart =
+          Optional.ofNullable(unmatched.get(ObligationKey.of(due))).map(Deque::poll);
+      if (!counterpart.flatMap(StepDeadline::dueBefore).equals(due.dueBefore())
+          || counterpart
+              .filter(stepDeadline -> wouldMoveInOfficeDays(due, stepDeadline))
+              .isPresent()) {
+        moved.add(new MovedDate(Optional.of(due), counterpart));
       }
     }
-    then.values()
+    unmatched
+        .values()
         .forEach(
             rest ->
                 rest.forEach(due -> moved.add(new MovedDate(Optional.empty(), Optional.of(due)))));
@@ -72,15 +78,13 @@ public record MovedDates(List<MovedDate> all, List<DeadlineOrderConflict> outOfO
 
   private static Optional<LocalDate> dueInOfficeDays(StepDeadline due) {
     return due.calculation()
-        .filter(
-            deadlineCalculation ->
-                !deadlineCalculation.limit().skippingClosures().equals(deadlineCalculation.limit()))
+        .filter(calculation -> !calculation.limit().skippingClosures().equals(calculation.limit()))
         .map(
-            deadlineCalculation ->
-                deadlineCalculation
+            calculation ->
+                calculation
                     .limit()
                     .skippingClosures()
-                    .from(deadlineCalculation.anchor(), deadlineCalculation.calendar())
+                    .from(calculation.anchor(), calculation.calendar())
                     .day());
   }
 

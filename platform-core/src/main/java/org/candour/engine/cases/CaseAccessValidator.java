@@ -107,7 +107,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       result.addViolation(
           Reason.integrity("person", "This conflict of interest has already been declared."));
     }
-    if (!isCaller(person) && !accessManager().mayDeclareConflicts()) {
+    if (!isCaller(person) && !accessManager().canDeclareConflicts()) {
       result.addViolation(
           Reason.authority(
                   "Only the business unit or a chair can declare a conflict of interest"
@@ -131,7 +131,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       result.addViolation(
           Reason.integrity("person", "That person has no conflict of interest in this case."));
     }
-    if (isCaller(person) || !accessManager().mayDeclareConflicts()) {
+    if (isCaller(person) || !accessManager().canDeclareConflicts()) {
       result.addViolation(
           Reason.authority(
                   "Only the business unit or a chair can end a conflict of interest, and"

@@ -107,14 +107,14 @@ record CaseContext(
   }
 
   /** Returns whether the caller has a role that allows them to record case content. */
-  boolean mayRecordContent() {
+  boolean canRecordContent() {
     return (isBusinessUnit() || !isScrutineer())
         && !authority.appointments().heldBy(person(), authority.day()).isEmpty();
   }
 
   /** Returns the refusal for a caller who has no role here or is only a scrutineer. */
   Optional<Reason> outsiderRefusal() {
-    if (mayRecordContent()) {
+    if (canRecordContent()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -221,17 +221,17 @@ record CaseContext(
   }
 
   private Reason notForThisCase(StepStatus step) {
-    Optional<String> came = conflictingOutcome(step);
+    Optional<String> conflicting = conflictingOutcome(step);
     return Reason.of(
             step.step().rule(),
             "step",
             "“"
                 + step.step().name()
                 + "” does not apply to this case"
-                + came.map(": "::concat).orElse("")
+                + conflicting.map(": "::concat).orElse("")
                 + ".")
         .withRemedy(
-            came.isPresent()
+            conflicting.isPresent()
                 ? "If that is wrong, correct that entry first."
                 : "If the case details are wrong, correct them first.");
   }

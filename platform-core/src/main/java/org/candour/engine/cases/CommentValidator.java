@@ -35,7 +35,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
         DocumentRoles.of(caseFile, context.assessment(), review.get(), document.get());
     if (event instanceof CommentEvent.DraftCommented comment) {
       validateComment(comment, documents, roles);
-    } else if (!roles.mayManage(person())) {
+    } else if (!roles.canManage(person())) {
       result.addViolation(
           Reason.authority(
               "Only "

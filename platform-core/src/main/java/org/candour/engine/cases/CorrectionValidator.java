@@ -54,7 +54,7 @@ final class CorrectionValidator {
               .withRemedy("Select an entry from the history."));
       return;
     }
-    mayCorrect(known.get().entry(), context, caseFile, result);
+    requirePermissionToCorrect(known.get().entry(), context, caseFile, result);
     if (known.get().withdrawn()) {
       result.addViolation(
           Reason.integrity("place", "That entry has already been withdrawn.")
@@ -87,7 +87,7 @@ final class CorrectionValidator {
     }
   }
 
-  private static void mayCorrect(
+  private static void requirePermissionToCorrect(
       JournalEntry entry, CaseContext context, CaseFile caseFile, ValidationResult result) {
     boolean own = entry.metadata().by().person().equals(context.proposal().by().person());
     if (entry.event() instanceof ScrutinyNoted) {
@@ -99,7 +99,7 @@ final class CorrectionValidator {
       return;
     }
     if (Authority.isPersonalStatement(entry, caseFile.frameworks(), caseFile.appointments())) {
-      if (!(own && (context.mayRecordContent() || context.isScrutineer()))) {
+      if (!(own && (context.canRecordContent() || context.isScrutineer()))) {
         result.addViolation(
             Reason.authority("Only the person who made this statement can correct it.")
                 .withRemedy("Ask them to correct it, or record a new decision."));
@@ -107,7 +107,7 @@ final class CorrectionValidator {
       return;
     }
     if (!context.isBusinessUnit()
-        && !(own && context.mayRecordContent())
+        && !(own && context.canRecordContent())
         && !isFromCallersAgency(entry, context)) {
       result.addViolation(
           Reason.authority(

@@ -46,7 +46,7 @@ final class DecisionEventValidator {
       CaseContext context,
       CaseFile caseFile,
       ValidationResult result) {
-    boolean rests =
+    boolean recordedAtItem =
         caseFile.journal().stream()
             .flatMap(e -> e.event().basedOnSitting().stream())
             .anyMatch(
@@ -55,7 +55,7 @@ final class DecisionEventValidator {
                         attendanceCorrected.body(),
                         attendanceCorrected.meeting(),
                         attendanceCorrected.item()));
-    if (!rests) {
+    if (!recordedAtItem) {
       result.addViolation(
           Reason.integrity("item", "Nothing was recorded in this case at that agenda item."));
     }

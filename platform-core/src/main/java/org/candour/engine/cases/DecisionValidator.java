@@ -103,13 +103,13 @@ final class DecisionValidator {
             level,
             result)
         .validate(at);
-    at.ifPresent(sitting -> mayRecord(sitting, body, context, result));
+    at.ifPresent(sitting -> requirePermissionToRecord(sitting, body, context, result));
   }
 
   /**
    * A body's act at a meeting is recorded by the business unit or by a member who was seated there.
    */
-  static void mayRecord(
+  static void requirePermissionToRecord(
       Sitting sitting, Owner.OfBody body, CaseContext context, ValidationResult result) {
     boolean present =
         sitting.present().stream()

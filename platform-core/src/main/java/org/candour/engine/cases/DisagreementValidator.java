@@ -48,7 +48,7 @@ final class DisagreementValidator {
               .withRemedy("Record how it was settled."));
     } else if (status.state() == State.NOT_ASKED && !status.waitsFor().isEmpty()) {
       result.addViolation(status.waitsFor());
-    } else if (!mayDisagree(status, context)) {
+    } else if (!canDisagree(status, context)) {
       result.addViolation(
           Reason.integrity(
                   "step",
@@ -68,7 +68,7 @@ final class DisagreementValidator {
     }
   }
 
-  private static boolean mayDisagree(StepStatus status, CaseContext context) {
+  private static boolean canDisagree(StepStatus status, CaseContext context) {
     return status.escalationPosition().isEmpty()
         && (status.state() == State.OPEN
             || status.state() == State.RETURNED

@@ -95,7 +95,7 @@ record EscalationValidator(
               Optional.of(at),
               result)
           .validateEscalation(escalated.sitting().get());
-      DecisionValidator.mayRecord(escalated.sitting().get(), body, context, result);
+      DecisionValidator.requirePermissionToRecord(escalated.sitting().get(), body, context, result);
     } else {
       result.addViolation(DisagreementValidator.notAtMeeting(at.path(), status.step(), owner));
     }

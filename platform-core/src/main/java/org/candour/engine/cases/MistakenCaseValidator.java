@@ -99,14 +99,14 @@ final class MistakenCaseValidator {
     Rule asked =
         new Rule(
             rule.id(), rule.text(), Enforcement.REFUSE_UNLESS_REASON, rule.cites(), rule.assumed());
-    Optional<String> came = step.outcomeLabel().map(": "::concat);
+    Optional<String> outcomeSuffix = step.outcomeLabel().map(": "::concat);
     return Reason.of(
             asked,
             "“"
                 + step.step().name()
                 + "” was decided in this case on "
                 + step.met().map(EventTime::displayText).orElse("an earlier date")
-                + came.orElse("")
+                + outcomeSuffix.orElse("")
                 + ". Other people may be relying on that decision.")
         .withRemedy("If the decision belongs to another case, record it there first.");
   }

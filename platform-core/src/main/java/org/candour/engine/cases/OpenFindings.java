@@ -113,9 +113,9 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
    */
   private void recheckMeeting(
       Framework framework, StepStatus status, KnownEntry decision, List<Attention> found) {
-    Optional<Sitting> rests = decision.event().basedOnSitting();
+    Optional<Sitting> basedOn = decision.event().basedOnSitting();
     Optional<Owner.OfBody> body = body(status, decision, index.facts());
-    if (rests.isPresent() && body.isPresent()) {
+    if (basedOn.isPresent() && body.isPresent()) {
       ValidationResult result = new ValidationResult();
       new BodyDecisionValidator(
               framework,
@@ -125,7 +125,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
               body.get(),
               status.escalationPosition(),
               result)
-          .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), index.journal())));
+          .validate(Optional.of(CorrectedSitting.of(decision, basedOn.get(), index.journal())));
       result.refusals(OverrideContext.anonymous(Optional.empty())).stream()
           .map(OpenFindings::notValidNow)
           .forEach(r -> found.add(new Attention(decision.sequence(), r)));

@@ -23,7 +23,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
       return;
     }
     AccessRecord record = AccessRecord.of(caseFile.journal());
-    mayName(takesPart.agency(), takesPart.contact());
+    canName(takesPart.agency(), takesPart.contact());
     if (!new CaseParticipants(caseFile, context.assessment())
         .agencies()
         .containsKey(takesPart.agency())) {
@@ -59,7 +59,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     if (!requireKnownAgency(takesPartNoLonger.agency())) {
       return;
     }
-    boolean named = mayName(takesPartNoLonger.agency(), false);
+    boolean named = canName(takesPartNoLonger.agency(), false);
     Representatives part =
         AccessRecord.of(caseFile.journal()).representativesOf(takesPartNoLonger.agency());
     if (!part.people().contains(takesPartNoLonger.person())) {
@@ -92,7 +92,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
    * Returns whether the caller may name the agency's representatives, and records the reason if
    * not.
    */
-  private boolean mayName(String agency, boolean contact) {
+  private boolean canName(String agency, boolean contact) {
     PersonId by = context.proposal().by().person();
     if (context.isBusinessUnit()) {
       return true;

@@ -37,7 +37,7 @@ public final class ReferralValidator {
     MatterValidator.validateOpening(reviewOpened, type, context, result);
     if (!type.isMatter()) {
       validateAgency(reviewOpened.agency(), context, result);
-      mayRefer(type, context, result);
+      requirePermissionToRefer(type, context, result);
     }
     context
         .assessment()
@@ -83,14 +83,15 @@ public final class ReferralValidator {
     }
   }
 
-  private static void mayRefer(ReviewType type, CaseContext context, ValidationResult result) {
+  private static void requirePermissionToRefer(
+      ReviewType type, CaseContext context, ValidationResult result) {
     ReviewType.Referral referral = type.referral();
-    boolean may =
+    boolean allowed =
         context.isBusinessUnit()
             || (referral.by().isEmpty()
-                ? context.mayRecordContent()
+                ? context.canRecordContent()
                 : referral.by().stream().anyMatch(context::holdsBeforeReferral));
-    if (!may) {
+    if (!allowed) {
       String referrers = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
       result.addViolation(
           Reason.authority(

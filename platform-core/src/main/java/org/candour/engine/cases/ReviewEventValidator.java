@@ -73,7 +73,7 @@ final class ReviewEventValidator {
       JournalEvent event, CaseContext context, Readership readership, ValidationResult result) {
     if (event instanceof ReviewEvent.FactsRecorded
         && context.proposal().events().size() == 1
-        && context.mayRecordContent()
+        && context.canRecordContent()
         && !context.isBusinessUnit()
         && !readership.readsCase(
             context.caseFile(), context.assessment(), context.proposal().by().person())) {

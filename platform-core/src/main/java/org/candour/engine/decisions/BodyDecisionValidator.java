@@ -138,11 +138,11 @@ public record BodyDecisionValidator(
   }
 
   private void quorum(Constitution constitution, Sitting sitting) {
-    QuorumRules.QuorumResult judged = new QuorumRules(constitution).evaluate(sitting, facts);
-    if (judged.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
-      result.addViolation(judged.reason());
+    QuorumRules.QuorumResult quorumResult = new QuorumRules(constitution).evaluate(sitting, facts);
+    if (quorumResult.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
+      result.addViolation(quorumResult.reason());
     } else {
-      result.note(constitution.quorumRule(), judged.verdict().message());
+      result.note(constitution.quorumRule(), quorumResult.verdict().message());
     }
   }
 

@@ -55,13 +55,13 @@ public record ChairRules(Constitution constitution, Chair chair) {
   /** Returns the participants in this item who may chair it. */
   public List<PersonId> eligibleChairs(Sitting sitting) {
     return sitting.present().stream()
-        .filter(attendee -> mayChair(attendee, sitting))
+        .filter(attendee -> canChair(attendee, sitting))
         .map(Attendee::person)
         .distinct()
         .toList();
   }
 
-  private boolean mayChair(Attendee attendee, Sitting sitting) {
+  private boolean canChair(Attendee attendee, Sitting sitting) {
     return chair.allows(attendee, sitting.present())
         || chair.mayBeChosen(attendee, sitting.present());
   }
@@ -114,7 +114,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
     if (chosen(sitting).isEmpty() && chairing.stream().anyMatch(chair::mayStay)) {
       return Optional.of(termExpired());
     }
-    return chairing.stream().anyMatch(attendee -> mayChair(attendee, sitting))
+    return chairing.stream().anyMatch(attendee -> canChair(attendee, sitting))
         ? Optional.empty()
         : chair
             .refusal(chairing.get(0))

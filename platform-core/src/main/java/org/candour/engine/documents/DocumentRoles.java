@@ -39,7 +39,7 @@ public record DocumentRoles(
   }
 
   /** Whether they may attach versions, circulate them and answer comments. */
-  public boolean mayManage(PersonId person) {
+  public boolean canManage(PersonId person) {
     return authority.isBusinessUnit(person) || isAuthor(person);
   }
 

@@ -85,7 +85,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
             Reason.integrity("step", "That step is not part of this review.")
                 .withRemedy("Select a step from “" + review.get().type().name() + "”."));
       } else {
-        mayAttach(fileAttached, step.get(), assessment, framework);
+        requirePermissionToAttach(fileAttached, step.get(), assessment, framework);
       }
     }
   }
@@ -103,7 +103,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
     }
   }
 
-  private void mayAttach(
+  private void requirePermissionToAttach(
       FileAttached fileAttached, Step step, Assessment assessment, Framework framework) {
     Owner owner = step.owner();
     if (owner instanceof Owner.ByAgency) {
@@ -116,11 +116,11 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
     } else if (fileAttached.agency().isPresent()) {
       result.addViolation(notByAgency());
     }
-    boolean may =
+    boolean allowed =
         authority.isBusinessUnit(person)
             || owner.isHeldBy(
                 person, authority.day(), authority.seats(framework, assessment.facts()));
-    if (!may) {
+    if (!allowed) {
       result.addViolation(
           Reason.authority(
                   "Files for “"

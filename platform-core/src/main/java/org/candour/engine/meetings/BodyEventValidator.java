@@ -83,14 +83,15 @@ record BodyEventValidator(
   }
 
   private void validateMeetingEvent(JournalEvent event) {
-    mayRecord(event);
+    requirePermissionToRecord(event);
     if (event instanceof MeetingCalled called) {
       requireUnusedId(called);
       times().requireFrameworkInForce(called.startsAt());
     } else if (event instanceof MeetingMoved moved) {
       meeting(moved.meeting(), proposal.now()).ifPresent(m -> times().validateMove(moved, m));
-    } else if (event instanceof MeetingCalledOff off) {
-      meeting(off.meeting(), proposal.now()).ifPresent(m -> times().validateCancellation(off, m));
+    } else if (event instanceof MeetingCalledOff calledOff) {
+      meeting(calledOff.meeting(), proposal.now())
+          .ifPresent(m -> times().validateCancellation(calledOff, m));
     } else if (event instanceof MeetingLinked meetingLinked) {
       meeting(meetingLinked.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateLink(meetingLinked));
@@ -168,17 +169,17 @@ record BodyEventValidator(
   }
 
   private Optional<MeetingStatus> meeting(String meeting, Instant at) {
-    Optional<MeetingStatus> standing = new MeetingReader(bodyFile, at).read(meeting);
-    if (standing.isEmpty()) {
+    Optional<MeetingStatus> status = new MeetingReader(bodyFile, at).read(meeting);
+    if (status.isEmpty()) {
       result.addViolation(
           Reason.integrity("meeting", "That meeting could not be found.")
               .withRemedy("Book the meeting first."));
-    } else if (standing.get().cancelled()) {
+    } else if (status.get().cancelled()) {
       result.addViolation(
           Reason.integrity("meeting", "This meeting was cancelled.")
               .withRemedy("Book another meeting and record it there."));
     }
-    return standing.filter(m -> !m.cancelled());
+    return status.filter(m -> !m.cancelled());
   }
 
   private void requireItem(String item, MeetingStatus meeting) {
@@ -217,7 +218,7 @@ record BodyEventValidator(
   }
 
   private void validateListing(ItemListed listed, MeetingStatus meeting) {
-    boolean twice =
+    boolean alreadyListed =
         meeting.item(listed.item()).isPresent()
             || meeting.items().stream()
                 .anyMatch(
@@ -226,7 +227,7 @@ record BodyEventValidator(
                             && i.review().equals(listed.review())
                             && i.step().equals(listed.step())
                             && i.concluded().isEmpty());
-    if (twice) {
+    if (alreadyListed) {
       result.addViolation(Reason.integrity("item", "This is already on the meeting’s agenda."));
     }
   }
@@ -255,11 +256,11 @@ record BodyEventValidator(
 
   private void validateCorrection(Corrected corrected) {
     Optional<KnownEntry> known = bodyFile.journal().find(corrected.place());
-    boolean may =
+    boolean withdrawable =
         known
             .map(k -> k.event() instanceof Arrived || k.event() instanceof ChairTaken)
             .orElse(false);
-    if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
+    if (!withdrawable || !corrected.field().equals(Corrected.WITHDRAWN)) {
       result.addViolation(
           Reason.integrity("place", "You can only withdraw a record of who arrived or who chaired.")
               .withRemedy("Select the entry that is wrong."));
@@ -280,9 +281,10 @@ record BodyEventValidator(
             .anyMatch(type -> type.goesOnNextAgenda(listed.step()));
   }
 
-  private void mayRecord(JournalEvent event) {
-    boolean self = event instanceof InterestDeclared i && i.person().equals(proposal.by().person());
-    if (!self
+  private void requirePermissionToRecord(JournalEvent event) {
+    boolean ownInterest =
+        event instanceof InterestDeclared i && i.person().equals(proposal.by().person());
+    if (!ownInterest
         && !isEscalation(event)
         && !MeetingRecorders.includes(proposal.by().person(), bodyFile.body(), authority)) {
       result.addViolation(

@@ -116,7 +116,7 @@ record BusinessValidator(
 
   /** Anyone may cause a case to be listed, by taking a step in it. */
   private void validateForNextMeeting(ItemRaised raised) {
-    if (raised.caseId().isEmpty() && !MeetingRecorders.mayRaiseItems(person(), authority)) {
+    if (raised.caseId().isEmpty() && !MeetingRecorders.canRaiseItems(person(), authority)) {
       result.addViolation(
           Reason.authority("Only members of a group and the business unit can raise an item."));
     }

@@ -116,22 +116,23 @@ public record DutyHistory(
 
   /** Returns a copy that adds these cases' reviews and the occasions arising from their steps. */
   public DutyHistory withCases(Framework framework, List<Assessment> cases) {
-    List<Occurrence> came = new ArrayList<>(occasions);
-    List<Live> were = new ArrayList<>(live);
+    List<Occurrence> allOccasions = new ArrayList<>(occasions);
+    List<Live> allLive = new ArrayList<>(live);
     for (Assessment assessment : cases) {
       String about = assessment.reference().orElse("a case");
       for (ReviewStatus review : assessment.reviews()) {
-        were.add(live(review));
+        allLive.add(live(review));
         framework
             .occasions()
             .values()
             .forEach(
                 occasion ->
                     day(occasion, review)
-                        .ifPresent(day -> came.add(new Occurrence(occasion.id(), day, about))));
+                        .ifPresent(
+                            day -> allOccasions.add(new Occurrence(occasion.id(), day, about))));
       }
     }
-    return new DutyHistory(meetings, done, came, were, begins);
+    return new DutyHistory(meetings, done, allOccasions, allLive, begins);
   }
 
   private static Optional<LocalDate> day(Occasion occasion, ReviewStatus review) {

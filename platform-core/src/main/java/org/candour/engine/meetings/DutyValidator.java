@@ -53,7 +53,7 @@ record DutyValidator(
           CaseEventValidator.unknown(dutyDone.duty(), "duty", framework.duties().keySet(), "duty"));
       return;
     }
-    mayDo(duty.get());
+    requirePermissionToComplete(duty.get());
     Optional.ofNullable(dutyDone.answers().get(DutyDone.NOTE))
         .flatMap(NOTE::validate)
         .ifPresent(result::addViolation);
@@ -74,7 +74,7 @@ record DutyValidator(
   }
 
   /** The owner records the duty, or the business unit reports it on their behalf. */
-  private void mayDo(RecurringDuty duty) {
+  private void requirePermissionToComplete(RecurringDuty duty) {
     Owner owner = duty.owner();
     boolean reports = proposal.basis() == EntryBasis.REPORT || owner instanceof Owner.Outside;
     if (!holds(owner) && !(isBusinessUnit() && reports)) {

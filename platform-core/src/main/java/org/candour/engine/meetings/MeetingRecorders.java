@@ -35,7 +35,7 @@ public final class MeetingRecorders {
   }
 
   /** Returns whether the person may raise an item for any body: a member of some body, or staff. */
-  public static boolean mayRaiseItems(PersonId person, Authority authority) {
+  public static boolean canRaiseItems(PersonId person, Authority authority) {
     return authority.isScrutineer(person)
         || authority.framework().stream()
             .flatMap(framework -> framework.bodies().keySet().stream())

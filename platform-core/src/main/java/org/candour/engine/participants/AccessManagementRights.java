@@ -42,7 +42,7 @@ public record AccessManagementRights(
    * Returns whether the person may declare a conflict of interest for others. The business unit and
    * chairs in the case may.
    */
-  public boolean mayDeclareConflicts() {
+  public boolean canDeclareConflicts() {
     return isBusinessUnit() || chairs();
   }
 

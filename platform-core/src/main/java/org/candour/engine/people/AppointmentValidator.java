@@ -94,14 +94,14 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
       result.addViolation(unknown("post"));
       return;
     }
-    Post otherPost = post.get();
-    otherPost
+    Post knownPost = post.get();
+    knownPost
         .agency()
         .filter(agency -> !agency.equals(proposed().agency()))
-        .ifPresent(agency -> of(agency, "The role of " + otherPost.name(), otherPost.rule()));
+        .ifPresent(agency -> of(agency, "The role of " + knownPost.name(), knownPost.rule()));
     eligible()
-        .validate(otherPost.eligibility(), otherPost.rule(), "the role of " + otherPost.name());
-    validateLinkedSeats(otherPost);
+        .validate(knownPost.eligibility(), knownPost.rule(), "the role of " + knownPost.name());
+    validateLinkedSeats(knownPost);
   }
 
   /** A review can follow an older version than today's, so the post may no longer be listed. */
@@ -137,7 +137,7 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
       result.addViolation(unknown(body.isEmpty() ? "body" : "seat"));
       return;
     }
-    Body otherBody = body.orElseThrow();
+    Body knownBody = body.orElseThrow();
     seat.get()
         .agency()
         .filter(agency -> !agency.equals(proposed().agency()))
@@ -145,10 +145,10 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
             agency ->
                 of(
                     agency,
-                    Sentence.capitalise(named(otherBody, seat.get())),
-                    otherBody.ruleOf(seat.get())));
-    check.validate(otherBody, seat.get());
-    eligible(otherBody, seat.get());
+                    Sentence.capitalise(named(knownBody, seat.get())),
+                    knownBody.ruleOf(seat.get())));
+    check.validate(knownBody, seat.get());
+    eligible(knownBody, seat.get());
   }
 
   private void of(String agency, String subject, Optional<Rule> rule) {

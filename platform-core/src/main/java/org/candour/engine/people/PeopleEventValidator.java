@@ -273,11 +273,11 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
 
   private void validateWithdrawal(Corrected corrected) {
     Optional<KnownEntry> known = context.people().journal().find(corrected.place());
-    boolean may =
+    boolean correctable =
         known
             .map(k -> k.event() instanceof Appointed || k.event() instanceof AppointmentEnded)
             .orElse(false);
-    if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
+    if (!correctable || !corrected.field().equals(Corrected.WITHDRAWN)) {
       result.addViolation(
           Reason.integrity(
                   "place", "You can only withdraw an entry that starts or ends an appointment.")

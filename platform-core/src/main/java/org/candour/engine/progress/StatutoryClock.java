@@ -47,7 +47,7 @@ public record StatutoryClock(
     String state = deadline.target() ? "past the target date" : "overdue";
     return unit == Unit.MONTH || over < 1
         ? Character.toUpperCase(state.charAt(0)) + state.substring(1)
-        : over + " " + unit.noun + Plural.choose(over, " ", "s ") + state;
+        : Plural.count(over, unit.noun) + " " + state;
   }
 
   /** What a clock counts. */

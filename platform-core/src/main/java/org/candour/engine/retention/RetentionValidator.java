@@ -57,7 +57,7 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
 
   /** Validates the event for a case. */
   public void validate(RetentionEvent event, List<JournalEntry> journal, Assessment assessment) {
-    if (mayAct()) {
+    if (checkPermission()) {
       validate(event, RetentionStatus.of(journal, assessment, retention()));
     }
   }
@@ -68,7 +68,7 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
     List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
     if (entries == null) {
       result.addViolation(Reason.integrity("meeting", "That meeting could not be found."));
-    } else if (mayAct()) {
+    } else if (checkPermission()) {
       validate(event, RetentionStatus.of(meeting, entries, retention()));
     }
   }
@@ -76,7 +76,7 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
   /** Validates the event for a person in a partnership's journal. */
   public void validate(
       RetentionEvent event, Function<RetentionRules, Optional<RetentionStatus>> ofPerson) {
-    if (mayAct()) {
+    if (checkPermission()) {
       ofPerson
           .apply(retention())
           .ifPresentOrElse(
@@ -91,16 +91,16 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
     return authority.framework().map(Framework::retention).orElse(RetentionRules.notSet());
   }
 
-  private boolean mayAct() {
-    boolean runs = authority.isBusinessUnit(proposal.by().person());
-    if (!runs) {
+  private boolean checkPermission() {
+    boolean inBusinessUnit = authority.isBusinessUnit(proposal.by().person());
+    if (!inBusinessUnit) {
       result.addViolation(
           Reason.authority("Only the business unit can place legal holds and erase records.")
               .withRemedy("Ask the business unit."));
     } else if (proposal.basis() == EntryBasis.REPORT) {
       result.addViolation(Reason.integrity("basis", "This cannot be recorded as a past event."));
     }
-    return runs;
+    return inBusinessUnit;
   }
 
   private void validate(RetentionEvent event, RetentionStatus status) {

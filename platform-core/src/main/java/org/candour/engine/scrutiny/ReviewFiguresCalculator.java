@@ -73,12 +73,12 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         review.review(),
         review.type().concept(),
         review.opened().day(),
-        days(review),
-        decided(review),
+        daysToStages(review),
+        decidedConcepts(review),
         limits(review),
-        count(entries, k -> inquorate(k.entry(), review, facts)),
-        count(entries, k -> dissent(k)),
-        count(entries, k -> isMarked(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
+        count(entries, k -> isInquorate(k.entry(), review, facts)),
+        count(entries, k -> showsDissent(k)),
+        count(entries, k -> isFlagged(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
         count(entries, k -> k.isActive() && k.event() instanceof Extended),
         challenges
             + count(
@@ -92,7 +92,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     return (int) all.stream().filter(condition).count();
   }
 
-  private static Map<Stage, Long> days(ReviewStatus review) {
+  private static Map<Stage, Long> daysToStages(ReviewStatus review) {
     Map<Stage, Long> days = new EnumMap<>(Stage.class);
     review.steps().stream()
         .filter(s -> s.state() == StepStatus.State.MET)
@@ -116,7 +116,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         .ifPresent(n -> days.merge(stage, n, Math::min));
   }
 
-  private static Set<String> decided(ReviewStatus review) {
+  private static Set<String> decidedConcepts(ReviewStatus review) {
     Set<String> concepts = new HashSet<>();
     for (StepStatus step : review.steps()) {
       if (step.step() instanceof Step.Decision decision && step.state() == StepStatus.State.MET) {
@@ -141,7 +141,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   }
 
   /** Returns whether the entry is a decision that breached its body's quorum rule. */
-  private boolean inquorate(JournalEntry entry, ReviewStatus review, Facts facts) {
+  private boolean isInquorate(JournalEntry entry, ReviewStatus review, Facts facts) {
     Optional<String> rule =
         sitting(entry.event())
             .flatMap(s -> constitution(s.body(), entry.event(), review, facts))
@@ -169,7 +169,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         .map(constitution -> constitution.on(business));
   }
 
-  private static boolean dissent(KnownEntry known) {
+  private static boolean showsDissent(KnownEntry known) {
     return known.isActive()
         && (known.event() instanceof DisagreementRaised
             || sitting(known.event()).stream()
@@ -185,7 +185,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         .findFirst();
   }
 
-  private static boolean isMarked(JournalEntry entry, EntryFlag.Kind kind) {
+  private static boolean isFlagged(JournalEntry entry, EntryFlag.Kind kind) {
     return entry.verdict().marks().stream().anyMatch(m -> m.kind() == kind);
   }
 }

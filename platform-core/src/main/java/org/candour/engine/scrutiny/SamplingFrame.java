@@ -54,7 +54,7 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
 
   /** Returns a phrase such as "1 decided case referred from ... to ...". */
   public String decided(int count) {
-    return Plural.count(count, "decided case ", "decided cases ") + referred();
+    return Plural.count(count, "decided case") + " " + referred();
   }
 
   private String referred() {

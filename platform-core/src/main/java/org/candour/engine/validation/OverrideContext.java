@@ -47,7 +47,7 @@ public record OverrideContext(
    * Returns whether the caller may override the rule by giving a reason. The business unit may
    * report that an authorised person did so, and should name them in the reason.
    */
-  boolean mayOverride(Rule rule) {
+  boolean canOverride(Rule rule) {
     return rule.setAside().map(by -> by.by(posts) || tells).orElse(true);
   }
 }

@@ -167,7 +167,7 @@ public final class ValidationResult {
    */
   private static Reason withOverrideAdvice(Reason reason, OverrideContext override) {
     Optional<OverrideAuthority> others =
-        reason.rule().filter(rule -> !override.mayOverride(rule)).flatMap(Rule::setAside);
+        reason.rule().filter(rule -> !override.canOverride(rule)).flatMap(Rule::setAside);
     return others.isEmpty()
         ? requestingReason(reason)
         : reason
@@ -239,7 +239,7 @@ public final class ValidationResult {
     }
     if (level == Enforcement.REFUSE_UNLESS_REASON
         && override.hasReason()
-        && override.mayOverride(reason.rule().orElseThrow())) {
+        && override.canOverride(reason.rule().orElseThrow())) {
       return Disposition.OVERRIDDEN;
     }
     return override.basis() == EntryBasis.REPORT ? Disposition.BREACH : Disposition.REFUSED;

@@ -152,12 +152,12 @@ public final class PartnershipExport {
 
   /** Creates the file, readable only by its owner. Never overwrites. */
   private static OutputStream createPrivateFile(Path file) throws IOException {
-    Set<StandardOpenOption> anew =
+    Set<StandardOpenOption> createNew =
         EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     return java.nio.channels.Channels.newOutputStream(
         Files.newByteChannel(
             file,
-            anew,
+            createNew,
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
   }
 

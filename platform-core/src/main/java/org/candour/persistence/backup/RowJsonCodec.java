@@ -45,10 +45,11 @@ final class RowJsonCodec {
   }
 
   private static JsonNode bytes(byte[] bytes) {
-    ByteString octets = ByteString.of(bytes);
-    boolean text = bytes.length > MAX_HASH_BYTES && ByteString.utf8(octets.utf8()).equals(octets);
+    ByteString byteString = ByteString.of(bytes);
+    boolean text =
+        bytes.length > MAX_HASH_BYTES && ByteString.utf8(byteString.utf8()).equals(byteString);
     return JSON.createObjectNode()
-        .put(text ? TEXT : HEX, text ? octets.utf8() : HexFormat.of().formatHex(bytes));
+        .put(text ? TEXT : HEX, text ? byteString.utf8() : HexFormat.of().formatHex(bytes));
   }
 
   /** Parses one line. */

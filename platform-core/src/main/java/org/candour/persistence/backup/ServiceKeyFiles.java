@@ -33,14 +33,14 @@ record ServiceKeyFiles(Path heads, Path files) {
 
   /** Returns the fingerprints of the keys that exist, by file name. */
   Map<String, String> fingerprints() throws IOException {
-    Map<String, String> which = new LinkedHashMap<>();
+    Map<String, String> keyIds = new LinkedHashMap<>();
     if (Files.exists(heads)) {
-      which.put(SIGNING_KEY_FILE, signingKeyId(heads));
+      keyIds.put(SIGNING_KEY_FILE, signingKeyId(heads));
     }
     if (Files.exists(files)) {
-      which.put(ATTACHMENT_KEY_FILE, fileKeyFingerprint(files));
+      keyIds.put(ATTACHMENT_KEY_FILE, fileKeyFingerprint(files));
     }
-    return which;
+    return keyIds;
   }
 
   /** Returns the signing key, if present. */
@@ -115,10 +115,10 @@ record ServiceKeyFiles(Path heads, Path files) {
    * Checks that the backup's attachment key is installed or can be installed.
    *
    * @param from the directory with the copies; empty if they are lost
-   * @param which the fingerprints recorded in the backup
+   * @param keyIds the fingerprints recorded in the backup
    */
-  void check(Optional<Path> from, JsonNode which) throws IOException, ImportException {
-    String opens = which.path(ATTACHMENT_KEY_FILE).asText();
+  void check(Optional<Path> from, JsonNode keyIds) throws IOException, ImportException {
+    String opens = keyIds.path(ATTACHMENT_KEY_FILE).asText();
     if (Files.exists(files)) {
       if (!opens.isEmpty() && !fileKeyFingerprint(files).equals(opens)) {
         throw new ImportException(

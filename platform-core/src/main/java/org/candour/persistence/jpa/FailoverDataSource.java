@@ -73,11 +73,11 @@ public final class FailoverDataSource extends MysqlDataSource {
         new SQLTransientConnectionException("none of the servers that are named can be written to");
     int first = current;
     for (int i = first; i < first + all.size(); i++) {
-      int which = i % all.size();
+      int index = i % all.size();
       try {
-        Connection connection = mysqlDriver.connect(all.get(which), user);
+        Connection connection = mysqlDriver.connect(all.get(index), user);
         if (writable(connection)) {
-          current = which;
+          current = index;
           return connection;
         }
         connection.close();

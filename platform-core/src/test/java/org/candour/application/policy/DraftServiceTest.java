@@ -115,7 +115,7 @@ class DraftServiceTest {
         does(db, ben, new PolicyDraftCommand.ReviseDraft(id, 1, "name: Of Ben", ""));
     DraftView shown =
         (DraftView) assertInstanceOf(Outcome.Changed.class, second, second.toString()).current();
-    assertEquals("name: Of Ann", shown.clashes().get(0).newest());
+    assertEquals("name: Of Ann", shown.conflicts().get(0).newest());
     assertEquals("name: Of Ben", shown.policy().text());
     assertEquals(2, casework(db).drafts().open(ann).orElseThrow().draft().revision());
   }

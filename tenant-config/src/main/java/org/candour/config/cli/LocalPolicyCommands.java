@@ -30,9 +30,9 @@ record LocalPolicyCommands(PrintStream to) {
   private static final String DEFAULT_EXAMPLES_FILE = "examples.yaml";
 
   int check(CliArguments given) {
-    Optional<ValidPolicy> sound = loadWithExamples(given.file(0), given.examples());
-    sound.ifPresent(validPolicy -> to.println("No errors in " + given.file(0) + "."));
-    return sound.isPresent() ? PolicyCommand.FINE : PolicyCommand.AGAINST;
+    Optional<ValidPolicy> valid = loadWithExamples(given.file(0), given.examples());
+    valid.ifPresent(validPolicy -> to.println("No errors in " + given.file(0) + "."));
+    return valid.isPresent() ? PolicyCommand.FINE : PolicyCommand.AGAINST;
   }
 
   int examples(CliArguments given) {
@@ -40,13 +40,13 @@ record LocalPolicyCommands(PrintStream to) {
     Path beside = file.resolveSibling(DEFAULT_EXAMPLES_FILE);
     Optional<Path> examples =
         given.examples().or(() -> Optional.of(beside).filter(Files::isRegularFile));
-    Optional<ValidPolicy> sound = loadWithExamples(file, examples);
-    if (sound.isEmpty()) {
+    Optional<ValidPolicy> valid = loadWithExamples(file, examples);
+    if (valid.isEmpty()) {
       return PolicyCommand.AGAINST;
     }
-    Framework framework = sound.get().framework();
+    Framework framework = valid.get().framework();
     List<ExampleResult> all =
-        sound.get().examples().run(framework, BankHolidays.of(framework.bankHolidays()));
+        valid.get().examples().run(framework, BankHolidays.of(framework.bankHolidays()));
     if (all.isEmpty()) {
       to.println(
           "There are no examples, neither below “examples” in "
@@ -63,21 +63,21 @@ record LocalPolicyCommands(PrintStream to) {
   }
 
   int compare(CliArguments given) {
-    Path was = given.file(0);
-    Path is = given.file(1);
-    boolean wasSound = loadIfValid(was).isPresent();
-    boolean sound = loadIfValid(is).isPresent() && wasSound;
-    Optional<String> before = readPolicy(was);
-    Optional<String> now = readPolicy(is);
+    Path oldFile = given.file(0);
+    Path newFile = given.file(1);
+    boolean wasValid = loadIfValid(oldFile).isPresent();
+    boolean valid = loadIfValid(newFile).isPresent() && wasValid;
+    Optional<String> before = readPolicy(oldFile);
+    Optional<String> now = readPolicy(newFile);
     if (before.isEmpty() || now.isEmpty()) {
       to.println("Fix these errors before comparing.");
       return PolicyCommand.AGAINST;
     }
-    if (!sound) {
+    if (!valid) {
       to.println("Fix these errors first. The comparison below covers only what could be parsed:");
     }
     print(DraftPolicies.between(before.get(), now.get()));
-    return sound ? PolicyCommand.FINE : PolicyCommand.AGAINST;
+    return valid ? PolicyCommand.FINE : PolicyCommand.AGAINST;
   }
 
   /** Reads a policy's text; empty if it cannot be rendered as sentences. */
@@ -111,12 +111,12 @@ record LocalPolicyCommands(PrintStream to) {
    * Loads the policy. If it or its examples have validation errors, prints them and returns empty.
    */
   Optional<Framework> loadIfValid(Path file, Optional<Path> examples) {
-    Optional<Framework> sound = loadIfValid(file);
-    if (sound.isEmpty() || examples.isEmpty()) {
-      return sound;
+    Optional<Framework> valid = loadIfValid(file);
+    if (valid.isEmpty() || examples.isEmpty()) {
+      return valid;
     }
     FrameworkReadResult beside =
-        new FrameworkReader().examples(sound.get(), CliArguments.bytes(examples.get()));
+        new FrameworkReader().examples(valid.get(), CliArguments.bytes(examples.get()));
     beside.frameworkErrors().forEach(error -> print(examples.get(), "", error));
     return beside.framework();
   }

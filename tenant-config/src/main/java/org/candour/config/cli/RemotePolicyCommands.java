@@ -43,17 +43,17 @@ final class RemotePolicyCommands {
             .map(RemotePolicyCommands::parseDate)
             .orElseThrow(
                 () -> new UsageException("Specify the date it comes into force with --from."));
-    Optional<Framework> sound = new LocalPolicyCommands(to).loadIfValid(file, given.examples());
-    if (sound.isEmpty()) {
+    Optional<Framework> valid = new LocalPolicyCommands(to).loadIfValid(file, given.examples());
+    if (valid.isEmpty()) {
       return PolicyCommand.AGAINST;
     }
     Map<String, Object> sent = new LinkedHashMap<>();
     sent.put("text", decode(text));
     given.examples().ifPresent(path -> sent.put("examples", decode(CliArguments.bytes(path))));
     sent.put("inForceFrom", from.toString());
-    sent.put("summary", given.option("summary").orElse(sound.get().changes()));
+    sent.put("summary", given.option("summary").orElse(valid.get().changes()));
     sent.put("undoes", given.option("undo").isPresent());
-    String proposals = "/partnerships/" + sound.get().partnership() + "/proposals";
+    String proposals = "/partnerships/" + valid.get().partnership() + "/proposals";
     try {
       JsonNode version =
           service.call("POST", proposals, "application/json", JSON.writeValueAsBytes(sent));
@@ -70,7 +70,7 @@ final class RemotePolicyCommands {
       warnOfMissingReasons(proposals + "/" + version.path("version").asText());
       return PolicyCommand.FINE;
     } catch (RefusedException e) {
-      return refused(e, sound.get());
+      return refused(e, valid.get());
     }
   }
 
@@ -132,12 +132,12 @@ final class RemotePolicyCommands {
   /** Dry-runs a policy against the open cases, without creating a draft. */
   int dryRun(CliArguments given) throws IOException, InterruptedException {
     byte[] text = CliArguments.bytes(given.file(0));
-    Optional<Framework> sound =
+    Optional<Framework> valid =
         new LocalPolicyCommands(to).loadIfValid(given.file(0), Optional.empty());
-    if (sound.isEmpty()) {
+    if (valid.isEmpty()) {
       return PolicyCommand.AGAINST;
     }
-    String trial = "/partnerships/" + sound.get().partnership() + "/frameworks/trial/cases";
+    String trial = "/partnerships/" + valid.get().partnership() + "/frameworks/trial/cases";
     try {
       JsonNode tried = service.call("POST", trial, "application/yaml", text);
       String begun = tried.path("sha256").asText();
@@ -158,7 +158,7 @@ final class RemotePolicyCommands {
       printDryRun(tried);
       return PolicyCommand.FINE;
     } catch (RefusedException e) {
-      return refused(e, sound.get());
+      return refused(e, valid.get());
     }
   }
 

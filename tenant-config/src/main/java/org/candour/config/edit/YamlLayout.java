@@ -169,11 +169,11 @@ public final class YamlLayout {
     List<YamlSpan> parts = new ArrayList<>();
     Event event = next(events);
     while (event instanceof ScalarEvent name) {
-      YamlSpan.Key otherKey =
+      YamlSpan.Key keySpan =
           new YamlSpan.Key(
               name.getValue(), offsetOf(name.getStartMark()), offsetOf(name.getEndMark()));
-      String below = path.isEmpty() ? otherKey.name() : path + "." + otherKey.name();
-      parts.add(part(next(events), below, Optional.of(otherKey), start.isFlow(), events));
+      String below = path.isEmpty() ? keySpan.name() : path + "." + keySpan.name();
+      parts.add(part(next(events), below, Optional.of(keySpan), start.isFlow(), events));
       event = next(events);
     }
     return closed(start, path, key, from, YamlSpan.Kind.KEYS, parts, event);

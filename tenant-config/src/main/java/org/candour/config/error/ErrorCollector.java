@@ -34,8 +34,8 @@ public final class ErrorCollector {
     this((location, keys) -> {});
   }
 
-  public ErrorCollector(KeyListener asked) {
-    this.keyListener = asked;
+  public ErrorCollector(KeyListener keyListener) {
+    this.keyListener = keyListener;
   }
 
   /** Notifies the listener that a section has been parsed and which keys were looked up. */

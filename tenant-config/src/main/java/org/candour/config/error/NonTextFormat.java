@@ -31,12 +31,12 @@ public enum NonTextFormat {
       "Save it as plain text. In Word: “Save as”, “Plain text (*.txt)”.";
   private static final String BY_COPY = "Copy its text into a text file and choose that file.";
 
-  private final String called;
-  private final String mend;
+  private final String displayName;
+  private final String suggestedFix;
 
-  NonTextFormat(String called, String mend) {
-    this.called = called;
-    this.mend = mend;
+  NonTextFormat(String displayName, String suggestedFix) {
+    this.displayName = displayName;
+    this.suggestedFix = suggestedFix;
   }
 
   static NonTextFormat of(FrameworkError error) {
@@ -48,11 +48,11 @@ public enum NonTextFormat {
 
   /** Returns the format's everyday name, such as "a PDF". */
   public String displayName() {
-    return called;
+    return displayName;
   }
 
   /** Returns advice on exporting plain text, as sentences. */
   public String suggestedFix() {
-    return mend;
+    return suggestedFix;
   }
 }

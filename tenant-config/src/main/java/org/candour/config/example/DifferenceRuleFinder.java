@@ -41,7 +41,7 @@ record DifferenceRuleFinder(ExampleExpectations then, EngineReply reply) {
   }
 
   private static List<String> of(Optional<Rule> rule) {
-    return rule.map(otherRule -> otherRule.id().value()).stream().toList();
+    return rule.map(found -> found.id().value()).stream().toList();
   }
 
   /** Returns the unexpected rules or, if there are none, the expected ones that are missing. */

@@ -104,8 +104,8 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     if (command instanceof ExampleCommand.ContactOne contact) {
       return contact(action, contact);
     }
-    if (command instanceof ExampleCommand.Do otherDo) {
-      return completeDuty(action, otherDo);
+    if (command instanceof ExampleCommand.Do doCommand) {
+      return completeDuty(action, doCommand);
     }
     if (command instanceof ExampleCommand.Decide decide) {
       return decide(action, decide);
@@ -250,16 +250,18 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         .orElse(run.businessUnitMember());
   }
 
-  private EngineReply completeDuty(ExampleAction action, ExampleCommand.Do otherDo) {
-    Step step = step(action, otherDo.step());
+  private EngineReply completeDuty(ExampleAction action, ExampleCommand.Do doCommand) {
+    Step step = step(action, doCommand.step());
     boolean each = step.owner() instanceof Owner.ByAgency;
     Optional<String> agency =
-        each && otherDo.agency().isEmpty() ? action.by().flatMap(run::agencyOf) : otherDo.agency();
-    Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
-    supplyDocuments(action, step, answer.orElse(""), agency, otherDo.answers());
+        each && doCommand.agency().isEmpty()
+            ? action.by().flatMap(run::agencyOf)
+            : doCommand.agency();
+    Optional<String> answer = doCommand.answer().or(() -> firstAnswer(step));
+    supplyDocuments(action, step, answer.orElse(""), agency, doCommand.answers());
     agency.ifPresent(id -> new ExampleAudit(this, action).supplyForms(step, id));
     ExampleLists lists = new ExampleLists(this, action);
-    lists.supplyPlan(step, answer.orElse(""), otherDo.answers());
+    lists.supplyPlan(step, answer.orElse(""), doCommand.answers());
     if (step.items().people().isPresent() && answer.equals(firstAnswer(step))) {
       return submit(
           action,
@@ -277,10 +279,10 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         agency.orElseGet(() -> run.holderOf(step.owner())),
         new ProgressEvent.StepDone(
             review(action, step),
-            otherDo.step(),
+            doCommand.step(),
             agency,
             answer,
-            withDefaultAnswers(step, answer.orElse(""), otherDo.answers()),
+            withDefaultAnswers(step, answer.orElse(""), doCommand.answers()),
             author(step)));
   }
 

@@ -120,13 +120,13 @@ record ExampleMeetingRunner(ExampleRun run) {
     Chair chair =
         constitution.body().chair().chair(run.facts(), run.today(), run.framework().register());
     return turnout().people().stream()
-        .filter(personName -> mayChair(personName, chair, meeting))
+        .filter(personName -> canChair(personName, chair, meeting))
         .min(Comparator.comparing(personName -> !meeting.present().containsKey(personName)))
         .map(meeting::chairedBy)
         .orElse(meeting);
   }
 
-  private boolean mayChair(String personName, Chair chair, ExampleCommand.Meeting meeting) {
+  private boolean canChair(String personName, Chair chair, ExampleCommand.Meeting meeting) {
     Set<String> posts = run.appointments().postsOf(person(personName), run.today());
     boolean turn = chair.agency().isPresent() && chair.agency().equals(run.agencyOf(personName));
     return posts.stream().anyMatch(chair.posts()::contains)

@@ -17,11 +17,11 @@ record ExamplePaperFormatter(ExampleRun run, Example example) {
   Set<String> visibility(String paper, Set<String> people) {
     return people.stream()
         .map(name -> name.startsWith(NOT) ? name.substring(NOT.length()) : name)
-        .map(person -> (maySee(paper, person) ? "" : NOT) + person)
+        .map(person -> (canSee(paper, person) ? "" : NOT) + person)
         .collect(Collectors.toSet());
   }
 
-  private boolean maySee(String paper, String person) {
+  private boolean canSee(String paper, String person) {
     return Engine.paperRestrictions(
             run.caseFile(), review(), paper, ExamplePeople.person(person), run.now())
         .isEmpty();

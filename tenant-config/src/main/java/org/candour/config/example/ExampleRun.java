@@ -63,13 +63,13 @@ final class ExampleRun {
   private final Map<String, String> reviews = new HashMap<>();
   private final Map<String, List<MeetingProgramme.Held>> held = new HashMap<>();
   private final Map<String, List<Occurrences.Time>> fulfilled = new HashMap<>();
-  private final List<Occurrences.Occurrence> came = new ArrayList<>();
+  private final List<Occurrences.Occurrence> occurrences = new ArrayList<>();
   private final Set<Appointment> named;
   private Appointments appointments;
   private Instant now = FIRST_MORNING;
 
   /** The cached assessment of the case, cleared when an event is recorded or time passes. */
-  private Optional<Assessment> standing = Optional.empty();
+  private Optional<Assessment> lastAssessment = Optional.empty();
 
   ExampleRun(Framework framework, WorkingCalendar calendar, Example example) {
     this.framework = inForce(framework, example);
@@ -89,7 +89,7 @@ final class ExampleRun {
     other.bodies.forEach((body, all) -> bodies.put(body, new ArrayList<>(all)));
     other.held.forEach((body, all) -> held.put(body, new ArrayList<>(all)));
     other.fulfilled.forEach((duty, all) -> fulfilled.put(duty, new ArrayList<>(all)));
-    came.addAll(other.came);
+    occurrences.addAll(other.occurrences);
   }
 
   /** Returns an independent copy, so that another example can branch from this state. */
@@ -141,7 +141,7 @@ final class ExampleRun {
 
   void advanceTo(Optional<Instant> later) {
     later.ifPresent(at -> now = at);
-    standing = Optional.empty();
+    lastAssessment = Optional.empty();
   }
 
   /** Returns the id of the review of this type, allocating one if needed. */
@@ -166,8 +166,8 @@ final class ExampleRun {
   }
 
   Assessment status() {
-    Assessment read = standing.orElseGet(() -> Engine.assess(caseFile(), now, now));
-    standing = Optional.of(read);
+    Assessment read = lastAssessment.orElseGet(() -> Engine.assess(caseFile(), now, now));
+    lastAssessment = Optional.of(read);
     return read;
   }
 
@@ -224,7 +224,7 @@ final class ExampleRun {
     Ruling ruling = Engine.validate(caseFile(), proposal(action, by, events));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
-      standing = Optional.empty();
+      lastAssessment = Optional.empty();
     }
     return ruling;
   }
@@ -269,7 +269,7 @@ final class ExampleRun {
       List<Appointment> all = new ArrayList<>(others.all());
       all.add(proposed);
       appointments = new Appointments(all);
-      standing = Optional.empty();
+      lastAssessment = Optional.empty();
       named.add(proposed);
     }
     return result;
@@ -290,7 +290,7 @@ final class ExampleRun {
 
   /** Returns the history of standing duties, including what the case itself shows. */
   DutyHistory dutyHistory() {
-    DutyHistory all = new DutyHistory(held, fulfilled, came, List.of());
+    DutyHistory all = new DutyHistory(held, fulfilled, occurrences, List.of());
     return isCaseOpened() ? all.withCases(framework, List.of(status())) : all;
   }
 
@@ -300,7 +300,7 @@ final class ExampleRun {
 
   void recordMeetings(Map<String, List<MeetingProgramme.Held>> meetings) {
     meetings.forEach((body, all) -> held.computeIfAbsent(body, b -> new ArrayList<>()).addAll(all));
-    standing = Optional.empty();
+    lastAssessment = Optional.empty();
   }
 
   void fulfil(Map<String, List<Occurrences.Time>> done) {
@@ -309,7 +309,8 @@ final class ExampleRun {
   }
 
   void came(String occasion, LocalDate on) {
-    came.add(new Occurrences.Occurrence(occasion, on, "example " + (came.size() + 1)));
+    occurrences.add(
+        new Occurrences.Occurrence(occasion, on, "example " + (occurrences.size() + 1)));
   }
 
   int meetings() {

@@ -38,8 +38,7 @@ public final class ExampleSuite {
       ExampleParser part = new ExampleParser(new ExampleParseContext(framework, errors), below);
       below.entries().values().stream()
           .map(entry -> YamlSection.read(entry.value(), errors, part::examples))
-          .forEach(
-              otherExamples -> otherExamples.forEach(example -> all.put(example.id(), example)));
+          .forEach(parsed -> parsed.forEach(example -> all.put(example.id(), example)));
     }
     return new ExampleSuite(all);
   }

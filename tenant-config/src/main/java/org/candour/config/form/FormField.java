@@ -23,7 +23,7 @@ public record FormField(
   /** A builder's option for a setting that it cannot represent, and so leaves unchanged. */
   public static final String KEEP = "keep";
 
-  /** The same in a form that is generated from the schema. */
+  /** The equivalent of {@link #KEEP} in a form that is generated from the schema. */
   public static final String AS_IT_IS = "as it is";
 
   /** The units of a {@link Widget#AMOUNT}. */

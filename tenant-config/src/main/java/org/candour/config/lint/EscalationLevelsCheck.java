@@ -23,12 +23,12 @@ final class EscalationLevelsCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Violation> openEnded(EscalationPath path) {
-    List<EscalationPath.EscalationLevel> rungs = path.levels();
-    if (rungs.isEmpty()) {
+    List<EscalationPath.EscalationLevel> levels = path.levels();
+    if (levels.isEmpty()) {
       return Stream.of(found(path, "", Kind.LADDER_ENDS_OPEN, "it has no stages"));
     }
-    int last = rungs.size() - 1;
-    return rungs.get(last).routes().stream().anyMatch(route -> route.onlyWhen().isEmpty())
+    int last = levels.size() - 1;
+    return levels.get(last).routes().stream().anyMatch(route -> route.onlyWhen().isEmpty())
         ? Stream.empty()
         : Stream.of(
             found(

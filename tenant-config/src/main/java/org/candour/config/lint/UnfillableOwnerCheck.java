@@ -29,7 +29,8 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
     return Stream.of(
             StepTraversal.each(framework, (review, step) -> of(framework, review, step)),
             framework.reviews().values().stream().flatMap(review -> referrers(framework, review)),
-            framework.escalationPaths().values().stream().flatMap(path -> rungs(framework, path)),
+            framework.escalationPaths().values().stream()
+                .flatMap(path -> escalationLevels(framework, path)),
             framework.duties().values().stream().flatMap(duty -> standingDuty(framework, duty)),
             framework.papers().values().stream().flatMap(paper -> paperReaders(framework, paper)),
             accessRequestOwners(framework))
@@ -74,7 +75,8 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
         .map(why -> found(path + ".by", path, why));
   }
 
-  private static Stream<Violation> rungs(Framework framework, EscalationPath escalationPath) {
+  private static Stream<Violation> escalationLevels(
+      Framework framework, EscalationPath escalationPath) {
     String path = "ladders." + escalationPath.id() + ".rungs";
     return IntStream.range(0, escalationPath.levels().size())
         .boxed()

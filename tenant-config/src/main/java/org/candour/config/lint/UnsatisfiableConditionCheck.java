@@ -47,7 +47,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   private static Stream<Violation> of(
       SatisfiabilityChecker checker, EscalationPath escalationPath) {
     String path = "ladders." + escalationPath.id();
-    Stream<Violation> rungs =
+    Stream<Violation> levelViolations =
         IntStream.range(0, escalationPath.levels().size())
             .boxed()
             .flatMap(
@@ -61,7 +61,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                                     path + ".rungs[" + i + "]",
                                     "a stage of “" + escalationPath.name() + "”")));
     return Stream.concat(
-        rungs,
+        levelViolations,
         escalationPath.blocks().stream()
             .filter(block -> block.unless().map(c -> !checker.isSatisfiable(c)).orElse(false))
             .map(
@@ -205,16 +205,16 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   }
 
   private static Optional<Criterion> chosen(ReviewType review, StepGuard.After after) {
-    List<Optional<Criterion>> whens =
+    List<Optional<Criterion>> conditions =
         review.step(after.step()).stream()
             .filter(Step.Decision.class::isInstance)
             .flatMap(s -> ((Step.Decision) s).options().stream())
             .filter(o -> after.outcomes().contains(o.id()))
             .map(o -> o.onlyWhen())
             .toList();
-    return whens.isEmpty() || whens.contains(Optional.<Criterion>empty())
+    return conditions.isEmpty() || conditions.contains(Optional.<Criterion>empty())
         ? Optional.empty()
-        : Optional.of(new Criterion.Any(whens.stream().flatMap(Optional::stream).toList()));
+        : Optional.of(new Criterion.Any(conditions.stream().flatMap(Optional::stream).toList()));
   }
 
   private static boolean isSatisfiableWith(

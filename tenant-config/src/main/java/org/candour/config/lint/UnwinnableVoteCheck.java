@@ -54,8 +54,8 @@ final class UnwinnableVoteCheck implements SemanticChecks.Check {
   }
 
   private static Stream<String> reasons(Voting voting, List<Seat> seats) {
-    if (voting instanceof VotingNotSet silent) {
-      return silent.recommended().stream().flatMap(recommended -> reasons(recommended, seats));
+    if (voting instanceof VotingNotSet notSet) {
+      return notSet.recommended().stream().flatMap(recommended -> reasons(recommended, seats));
     }
     Stream<String> noVoters =
         electorate(voting).stream()

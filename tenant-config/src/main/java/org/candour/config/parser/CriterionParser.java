@@ -138,7 +138,7 @@ public final class CriterionParser {
     }
     String called =
         "“" + steps.map(stepSymbolTable -> stepSymbolTable.displayName(id)).orElse(id) + "”";
-    String came =
+    String description =
         oneOf.isEmpty()
             ? called + " was completed"
             : called
@@ -151,7 +151,7 @@ public final class CriterionParser {
                                 .orElse(outcome))
                     .collect(Collectors.joining(" or "));
     return new Criterion.CameTo(
-        id, oneOf, section.optionalText("words").map(YamlNode.Text::text).orElse(came));
+        id, oneOf, section.optionalText("words").map(YamlNode.Text::text).orElse(description));
   }
 
   /** Parses a test that one date is at most a given period before another. */
@@ -210,13 +210,13 @@ public final class CriterionParser {
 
   /** Parses a comparison with a literal number or with another numeric fact. */
   private Criterion number(YamlSection section, String key, Optional<Field> field) {
-    String than = section.text(key);
-    boolean plain = than.matches("\\d{1,9}");
+    String operand = section.text(key);
+    boolean plain = operand.matches("\\d{1,9}");
     Optional<Field> other = plain ? Optional.empty() : fact(section, key);
     Stream.of(field, other)
         .flatMap(Optional::stream)
-        .filter(otherField -> otherField.kind() != FieldKind.NUMBER)
-        .forEach(otherField -> section.reportError(Kind.NOT_TOGETHER, key, otherField.label()));
+        .filter(factField -> factField.kind() != FieldKind.NUMBER)
+        .forEach(factField -> section.reportError(Kind.NOT_TOGETHER, key, factField.label()));
     String label =
         section
             .optionalText("words")
@@ -227,21 +227,21 @@ public final class CriterionParser {
                         + ": "
                         + key
                         + " "
-                        + other.map(Field::label).orElse(than));
+                        + other.map(Field::label).orElse(operand));
     return new Criterion.NumberIs(
         field.map(Field::id).orElse(""),
         Objects.requireNonNull(COMPARISONS.get(key)),
-        plain ? Long.parseLong(than) : 0,
-        plain ? Optional.empty() : Optional.of(than),
+        plain ? Long.parseLong(operand) : 0,
+        plain ? Optional.empty() : Optional.of(operand),
         label);
   }
 
   private List<Criterion> subConditions(YamlSection section, String key) {
-    List<Criterion> limbs = section.items(key).stream().map(this::criterion).toList();
-    if (limbs.isEmpty()) {
+    List<Criterion> subConditions = section.items(key).stream().map(this::criterion).toList();
+    if (subConditions.isEmpty()) {
       section.reportError(Kind.NO_PARTS, key);
     }
-    return limbs;
+    return subConditions;
   }
 
   private Criterion factIs(YamlSection section) {

@@ -103,15 +103,15 @@ final class QuestionListParser {
     Optional<YamlNode.Text> id = section.optionalText("one for each");
     id.ifPresent(text -> context.names().check(SymbolKind.FACT, text));
     Optional<Field> fact = id.flatMap(text -> context.fact(text.text()));
-    Stream.concat(fact.stream(), fact.stream().map(otherField -> field))
-        .filter(otherField -> otherField.parts().isEmpty())
+    Stream.concat(fact.stream(), fact.stream().map(candidate -> field))
+        .filter(candidate -> candidate.parts().isEmpty())
         .limit(1)
         .forEach(
-            otherField ->
+            candidate ->
                 section.reportError(
                     Kind.NOT_TOGETHER,
                     "one for each",
-                    "“" + otherField.label() + "”, which takes one"));
+                    "“" + candidate.label() + "”, which takes one"));
     return fact;
   }
 

@@ -64,6 +64,6 @@ public final class RemindersParser {
               "a whole number from 1 to 99");
       return 1;
     }
-    return text.map(otherText -> Integer.parseInt(otherText.text())).orElse(1);
+    return text.map(number -> Integer.parseInt(number.text())).orElse(1);
   }
 }

@@ -88,7 +88,7 @@ public final class ReviewParser {
         .findFirst()
         .ifPresent(
             key -> {
-              section.elsewhere(
+              section.suggestForMisplacedKey(
                   key,
                   "Add a duty under “steps” with “done by referral: yes”, and set the deadline"
                       + " there.");

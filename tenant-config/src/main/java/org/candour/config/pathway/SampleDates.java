@@ -69,9 +69,9 @@ public final class SampleDates {
     return known.getOrDefault(step.id(), Optional.empty());
   }
 
-  private Optional<LocalDate> earliest(Step step, Predicate<TimeLimit> which) {
+  private Optional<LocalDate> earliest(Step step, Predicate<TimeLimit> filter) {
     return step.limits().stream()
-        .filter(which)
+        .filter(filter)
         .flatMap(limit -> days(limit.shape()))
         .min(Comparator.naturalOrder());
   }

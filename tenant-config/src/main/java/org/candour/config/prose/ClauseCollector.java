@@ -36,11 +36,11 @@ final class ClauseCollector {
       FrameworkDisplayNames displayNames,
       String at,
       Predicate<AdditionalRules> additionalRuleFilter,
-      Map<Rule, List<PolicyStatement>> stated) {
+      Map<Rule, List<PolicyStatement>> statementsByRule) {
     this.displayNames = displayNames;
     this.at = at;
     this.additionalRuleFilter = additionalRuleFilter;
-    this.statementsByRule = stated;
+    this.statementsByRule = statementsByRule;
   }
 
   /** Returns a view that attributes statements to a child key. */

@@ -90,13 +90,13 @@ public final class InvalidSectionMask {
   private PolicyClause mask(PolicyClause clause) {
     List<PolicyStatement> statements = new ArrayList<>();
     for (PolicyStatement policyStatement : clause.statements()) {
-      PolicyStatement otherPolicyStatement =
+      PolicyStatement shown =
           maskedPaths.contains(policyStatement.at())
               ? new PolicyStatement(
                   policyStatement.topic(), PLACEHOLDER, List.of(), false, policyStatement.at())
               : policyStatement;
-      if (!statements.contains(otherPolicyStatement)) {
-        statements.add(otherPolicyStatement);
+      if (!statements.contains(shown)) {
+        statements.add(shown);
       }
     }
     return new PolicyClause(clause.rule(), clause.additionalRules(), statements);

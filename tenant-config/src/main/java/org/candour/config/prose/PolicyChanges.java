@@ -222,28 +222,28 @@ public record PolicyChanges(List<Changed> all) {
         || !commonLines(list, other).equals(commonLines(other, list))) {
       return lines;
     }
-    List<String> told = new ArrayList<>(lines.subList(0, 1));
+    List<String> summary = new ArrayList<>(lines.subList(0, 1));
     int same = 0;
     for (String line : list) {
       if (other.contains(line)) {
         same++;
       } else {
-        addUnchangedCount(same, told);
-        told.add(line);
+        addUnchangedCount(same, summary);
+        summary.add(line);
         same = 0;
       }
     }
-    addUnchangedCount(same, told);
-    return told;
+    addUnchangedCount(same, summary);
+    return summary;
   }
 
   private static List<String> commonLines(List<String> lines, List<String> others) {
     return lines.stream().filter(others::contains).toList();
   }
 
-  private static void addUnchangedCount(int same, List<String> told) {
+  private static void addUnchangedCount(int same, List<String> summary) {
     if (same > 0) {
-      told.add(Plural.count(same, "unchanged item"));
+      summary.add(Plural.count(same, "unchanged item"));
     }
   }
 
@@ -293,12 +293,12 @@ public record PolicyChanges(List<Changed> all) {
     ChapterRef place = ChapterRef.of(chapter, above);
     for (PolicyClause clause : chapter.clauses()) {
       for (Rule rule : clause.rules().toList()) {
-        Integer told = rules.putIfAbsent(rule.id().value(), all.size());
-        if (told == null) {
+        Integer firstIndex = rules.putIfAbsent(rule.id().value(), all.size());
+        if (firstIndex == null) {
           all.add(
               new DiffItem(List.of(place), THE_RULE, rule.id().value(), chapter.at(), rule(rule)));
         } else {
-          all.set(told, all.get(told).alsoIn(place));
+          all.set(firstIndex, all.get(firstIndex).alsoIn(place));
         }
       }
       for (PolicyStatement policyStatement : clause.statements()) {

@@ -21,16 +21,16 @@ record PostChapterBuilder(FrameworkDisplayNames displayNames) {
   private void post(Post post, ClauseCollector clauses) {
     EligibilityDescriber eligible = eligible(displayNames, post);
     Optional<Rule> rule = post.rule().or(eligible::rule);
-    rule.ifPresent(otherRule -> eligible.addTo(clauses, otherRule));
+    rule.ifPresent(postRule -> eligible.addTo(clauses, postRule));
     post.rule()
         .filter(
-            otherRule ->
+            postRule ->
                 post.perReview()
                     || post.inEvery()
                     || post.agency().isPresent()
                     || eligible.all().findAny().isEmpty())
         .ifPresent(
-            otherRule -> clauses.addStatement(otherRule, "Eligibility", describeHolders(post)));
+            postRule -> clauses.addStatement(postRule, "Eligibility", describeHolders(post)));
   }
 
   static EligibilityDescriber eligible(FrameworkDisplayNames displayNames, Post post) {

@@ -21,40 +21,35 @@ record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
     ClauseCollector clauses = new ClauseCollector(displayNames, AT);
     List<RetentionPeriod> cases = retention().cases();
     cases.forEach(
-        retentionPeriod ->
-            addPeriod(
-                clauses.forKey("cases"),
-                retentionPeriod,
-                "Cases",
-                describeCases(retentionPeriod),
-                "it ended"));
+        period ->
+            addPeriod(clauses.forKey("cases"), period, "Cases", describeCases(period), "it ended"));
     retention()
         .withoutReview()
         .ifPresent(
-            retentionPeriod ->
+            period ->
                 addPeriod(
                     clauses.forKey("cases without a review"),
-                    retentionPeriod,
+                    period,
                     "Cases without a review",
                     "A case that was opened by mistake, or in which no review started,",
                     "it ended"));
     retention()
         .meetings()
         .ifPresent(
-            retentionPeriod ->
+            period ->
                 addPeriod(
                     clauses.forKey("meetings"),
-                    retentionPeriod,
+                    period,
                     "Meetings",
                     "The record of a meeting",
                     "the meeting"));
     retention()
         .people()
         .ifPresent(
-            retentionPeriod ->
+            period ->
                 addPeriod(
                     clauses.forKey("people"),
-                    retentionPeriod,
+                    period,
                     "People",
                     "Information about a person who has left",
                     "their last day"));
@@ -62,21 +57,16 @@ record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
   }
 
   private static void addPeriod(
-      ClauseCollector clauses,
-      RetentionPeriod retentionPeriod,
-      String topic,
-      String subject,
-      String from) {
+      ClauseCollector clauses, RetentionPeriod period, String topic, String subject, String from) {
     clauses.addStatement(
-        retentionPeriod.rule(),
+        period.rule(),
         topic,
-        subject + " is kept for " + retentionPeriod.displayText() + " after " + from + THEN);
+        subject + " is kept for " + period.displayText() + " after " + from + THEN);
   }
 
-  private String describeCases(RetentionPeriod retentionPeriod) {
-    if (!retentionPeriod.reviews().isEmpty()) {
-      return "A case with "
-          + Sentence.or(retentionPeriod.reviews().stream().map(this::review).toList());
+  private String describeCases(RetentionPeriod period) {
+    if (!period.reviews().isEmpty()) {
+      return "A case with " + Sentence.or(period.reviews().stream().map(this::review).toList());
     }
     return retention().cases().stream().allMatch(other -> other.reviews().isEmpty())
         ? "A case with a review"
@@ -95,21 +85,21 @@ record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
     if (retention().equals(RetentionRules.notSet())) {
       return "Not set in the policy";
     }
-    List<String> silent = new ArrayList<>();
+    List<String> withoutPeriod = new ArrayList<>();
     displayNames.framework().reviews().keySet().stream()
         .filter(type -> retention().ofCase(List.of(type)).isEmpty())
-        .forEach(type -> silent.add("cases with " + review(type)));
+        .forEach(type -> withoutPeriod.add("cases with " + review(type)));
     if (retention().withoutReview().isEmpty()) {
-      silent.add("cases without a review");
+      withoutPeriod.add("cases without a review");
     }
     if (retention().meetings().isEmpty()) {
-      silent.add("meetings");
+      withoutPeriod.add("meetings");
     }
     if (retention().people().isEmpty()) {
-      silent.add("people");
+      withoutPeriod.add("people");
     }
-    return silent.isEmpty()
+    return withoutPeriod.isEmpty()
         ? "Set for all cases, for meetings and for people"
-        : "Not set in the policy for " + Sentence.and(silent);
+        : "Not set in the policy for " + Sentence.and(withoutPeriod);
   }
 }

@@ -149,8 +149,8 @@ record StepOutcomeDescriber(
             option ->
                 type.step(endorsement.of()).stream()
                     .flatMap(decision -> of(decision).stream())
-                    .filter(otherOption -> otherOption.id().equals(option))
-                    .map(otherOption -> FrameworkDisplayNames.quoted(otherOption.label()))
+                    .filter(candidate -> candidate.id().equals(option))
+                    .map(candidate -> FrameworkDisplayNames.quoted(candidate.label()))
                     .findFirst()
                     .orElse(option))
         .map(option -> "; " + option + " replaces the original decision from that date")

@@ -184,15 +184,18 @@ public final class DraftPolicies {
 
   /** Resets the version, effective date and summary to their values in {@code base}. */
   static String resetReleaseMetadata(String text, String base) {
-    Optional<YamlLayout> as = YamlLayout.of(base);
+    Optional<YamlLayout> baseLayout = YamlLayout.of(base);
     String unsent = text;
     for (String key : RELEASE_KEYS) {
       Optional<YamlLayout> now = YamlLayout.of(unsent);
-      if (now.isEmpty() || as.isEmpty() || now.get().value(key).equals(as.get().value(key))) {
+      if (now.isEmpty()
+          || baseLayout.isEmpty()
+          || now.get().value(key).equals(baseLayout.get().value(key))) {
         continue;
       }
       YamlEdit edit =
-          as.get()
+          baseLayout
+              .get()
               .value(key)
               .<YamlEdit>map(
                   baseValue ->

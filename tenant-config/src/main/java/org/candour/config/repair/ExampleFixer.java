@@ -188,7 +188,7 @@ public record ExampleFixer(Framework framework, String yaml) {
     return Stream.concat(
             body.quorumRule().stream(),
             body.business().values().stream().flatMap(kind -> kind.quorumRule().stream()))
-        .anyMatch(otherRule -> otherRule.id().value().equals(rule));
+        .anyMatch(candidate -> candidate.id().value().equals(rule));
   }
 
   /**

@@ -250,7 +250,7 @@ public final class PolicyNode {
     return map(UnaryOperator.identity(), replacement);
   }
 
-  /** The same, and renames the keys. */
+  /** Like {@link #map(Function)}, but also renames the keys. */
   public PolicyNode map(UnaryOperator<String> rename, Function<PolicyNode, Object> replacement) {
     if (isList()) {
       return withValue(items().stream().map(replacement).map(PolicyNode::unwrap).toList());

@@ -26,14 +26,14 @@ public final class YamlSection {
   private final ErrorCollector errors;
   private final boolean notAMapping;
   private final Set<String> requestedKeys = new LinkedHashSet<>();
-  private final Map<String, List<String>> missed = new LinkedHashMap<>();
-  private final Map<String, Kind> kinds = new HashMap<>();
-  private final Map<String, String> elsewhere = new HashMap<>();
+  private final Map<String, List<String>> missingKeys = new LinkedHashMap<>();
+  private final Map<String, Kind> missingKeyKinds = new HashMap<>();
+  private final Map<String, String> misplacedKeyFixes = new HashMap<>();
 
-  private YamlSection(YamlNode.Keys keys, ErrorCollector errors, boolean broken) {
+  private YamlSection(YamlNode.Keys keys, ErrorCollector errors, boolean notAMapping) {
     this.keys = keys;
     this.errors = errors;
-    this.notAMapping = broken;
+    this.notAMapping = notAMapping;
   }
 
   /**
@@ -47,7 +47,7 @@ public final class YamlSection {
             : new YamlSection(new YamlNode.Keys(node.location(), Map.of()), errorCollector, true);
     T read = parser.apply(section);
     if (section.notAMapping) {
-      String parts = String.join(": ..., ", section.missed.keySet());
+      String parts = String.join(": ..., ", section.missingKeys.keySet());
       errorCollector.add(node.location(), Kind.WRONG_SHAPE, node.shape(), "a set of keys", parts);
     }
     section.reportUnknownAndMissingKeys();
@@ -56,41 +56,42 @@ public final class YamlSection {
 
   private void reportUnknownAndMissingKeys() {
     errors.sectionParsed(keys.location(), Collections.unmodifiableSet(requestedKeys));
-    Set<String> meant = new HashSet<>();
+    Set<String> intendedKeys = new HashSet<>();
     keys.entries()
         .forEach(
             (key, entry) -> {
               if (!requestedKeys.contains(key)) {
-                meant.add(unknown(key, entry.key()));
+                intendedKeys.add(reportUnknownKey(key, entry.key()));
               }
             });
     // A misspelt key is reported once, not also as missing.
-    missed.forEach(
+    missingKeys.forEach(
         (key, arguments) -> {
-          if (!notAMapping && !meant.contains(key)) {
-            Kind kind = kinds.getOrDefault(key, Kind.MISSING);
+          if (!notAMapping && !intendedKeys.contains(key)) {
+            Kind kind = missingKeyKinds.getOrDefault(key, Kind.MISSING);
             errors.add(keys.location(), kind, arguments.toArray(String[]::new));
           }
         });
   }
 
   /** Reports an unknown key and returns the one most likely intended. */
-  private String unknown(String key, SourceLocation location) {
-    if (elsewhere.containsKey(key)) {
-      errors.add(location, Kind.UNKNOWN_KEY, key, "", "", "", elsewhere.getOrDefault(key, ""));
+  private String reportUnknownKey(String key, SourceLocation location) {
+    if (misplacedKeyFixes.containsKey(key)) {
+      errors.add(
+          location, Kind.UNKNOWN_KEY, key, "", "", "", misplacedKeyFixes.getOrDefault(key, ""));
       return "";
     }
-    Set<String> free = new LinkedHashSet<>(requestedKeys);
-    free.removeAll(keys.entries().keySet());
-    Optional<String> instead = KeySynonyms.suggest(key, free);
-    String near = instead.isPresent() ? "" : errors.nearest(key, requestedKeys);
-    if (near.isEmpty()) {
-      String known = free.size() > MAX_SUGGESTIONS ? "" : String.join("”, “", free);
-      errors.add(location, Kind.UNKNOWN_KEY, key, "", instead.orElse(""), known);
+    Set<String> unusedKeys = new LinkedHashSet<>(requestedKeys);
+    unusedKeys.removeAll(keys.entries().keySet());
+    Optional<String> synonym = KeySynonyms.suggest(key, unusedKeys);
+    String nearest = synonym.isPresent() ? "" : errors.nearest(key, requestedKeys);
+    if (nearest.isEmpty()) {
+      String known = unusedKeys.size() > MAX_SUGGESTIONS ? "" : String.join("”, “", unusedKeys);
+      errors.add(location, Kind.UNKNOWN_KEY, key, "", synonym.orElse(""), known);
     } else {
-      errors.add(location, Kind.UNKNOWN_KEY, key, near);
+      errors.add(location, Kind.UNKNOWN_KEY, key, nearest);
     }
-    return instead.orElse(near);
+    return synonym.orElse(nearest);
   }
 
   public SourceLocation location() {
@@ -127,20 +128,20 @@ public final class YamlSection {
   public Optional<YamlNode> required(String key) {
     Optional<YamlNode> node = node(key);
     if (node.isEmpty()) {
-      missed.put(key, List.of(key));
+      missingKeys.put(key, List.of(key));
     }
     return node;
   }
 
   /** Records a missing key that has its own kind of error. */
   public void reportMissingKey(String key, Kind kind, String... arguments) {
-    missed.put(key, List.of(arguments));
-    kinds.put(key, kind);
+    missingKeys.put(key, List.of(arguments));
+    missingKeyKinds.put(key, kind);
   }
 
   /** Sets the suggested fix for a key that is invalid here but belongs elsewhere. */
-  public void elsewhere(String key, String suggestedFix) {
-    elsewhere.put(key, suggestedFix);
+  public void suggestForMisplacedKey(String key, String suggestedFix) {
+    misplacedKeyFixes.put(key, suggestedFix);
   }
 
   /** Reports an error at this section, unless the node is not a mapping at all. */
@@ -203,8 +204,8 @@ public final class YamlSection {
     node(key)
         .ifPresent(
             node -> {
-              if (node instanceof YamlNode.Keys below) {
-                below.entries().forEach((id, entry) -> all.put(id, parser.apply(entry.value())));
+              if (node instanceof YamlNode.Keys mapping) {
+                mapping.entries().forEach((id, entry) -> all.put(id, parser.apply(entry.value())));
               } else {
                 errors.add(node.location(), Kind.WRONG_SHAPE, node.shape(), "a set of keys");
               }
@@ -213,8 +214,8 @@ public final class YamlSection {
   }
 
   /** Parses an optional yes or no. */
-  public boolean flag(String key, boolean otherwise) {
-    return optionalText(key).map(this::flag).orElse(otherwise);
+  public boolean flag(String key, boolean defaultValue) {
+    return optionalText(key).map(this::flag).orElse(defaultValue);
   }
 
   private boolean flag(YamlNode.Text text) {

@@ -19,7 +19,7 @@ public record HistoryPage(
     CasePageFactory pages = new CasePageFactory(view);
     return new HistoryPage(
         head,
-        view.caller().maySeeAccessLog() ? sections(head, false) : List.of(),
+        view.caller().canSeeAccessLog() ? sections(head, false) : List.of(),
         pages.events(),
         pages.withheldReasons());
   }

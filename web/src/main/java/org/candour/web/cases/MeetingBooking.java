@@ -41,10 +41,10 @@ public record MeetingBooking(
             .filter(offer -> view.canBookMeeting(review.review(), offer))
             .flatMap(offer -> review.step(offer.step()).stream());
     return Stream.concat(
-        decisions, review.steps().stream().filter(step -> mayBookProgressMeeting(view, step)));
+        decisions, review.steps().stream().filter(step -> canBookProgressMeeting(view, step)));
   }
 
-  private static boolean mayBookProgressMeeting(CaseView view, StepStatus step) {
+  private static boolean canBookProgressMeeting(CaseView view, StepStatus step) {
     return step.state() == StepStatus.State.OPEN
         && meetingBody(view, step).isPresent()
         && view.caller().canBookMeetings();

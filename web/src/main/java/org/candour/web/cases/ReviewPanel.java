@@ -122,10 +122,10 @@ public record ReviewPanel(
   }
 
   private static List<DeadlineView> deadlines(
-      ReviewStatus review, Instant now, Predicate<StepDeadline> which) {
+      ReviewStatus review, Instant now, Predicate<StepDeadline> filter) {
     return DeadlineView.merge(
         review.due().stream()
-            .filter(which)
+            .filter(filter)
             .sorted(StepDeadline.SOONEST)
             .map(d -> DeadlineView.of(d, now))
             .toList());

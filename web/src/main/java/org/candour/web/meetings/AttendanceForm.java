@@ -59,13 +59,13 @@ record AttendanceForm(MeetingView view, FormData formData) {
   private Stream<FieldError> validate(Candidate candidate) {
     String control = WHERE + candidate.person();
     String where = formData.text(control);
-    String as = formData.text(AS + candidate.person());
+    String capacity = formData.text(AS + candidate.person());
     if (!where.isEmpty() && !PLACES.contains(where)) {
       return Stream.of(
           FieldError.input(
               control, "Select whether " + candidate.name() + " is in the room, online or absent"));
     }
-    if (!as.isEmpty() && attendanceClass(as).isEmpty()) {
+    if (!capacity.isEmpty() && attendanceClass(capacity).isEmpty()) {
       return Stream.of(
           FieldError.input(control, "Select how " + candidate.name() + " is attending"));
     }
@@ -80,12 +80,12 @@ record AttendanceForm(MeetingView view, FormData formData) {
         Optional.empty());
   }
 
-  private static boolean isUnchanged(Optional<Attendee> here, String where, String as) {
+  private static boolean isUnchanged(Optional<Attendee> here, String where, String capacity) {
     return here.map(
             a ->
                 !where.equals(AWAY)
                     && a.mode() == mode(where)
-                    && (as.isEmpty() || a.as().name().equals(as)))
+                    && (capacity.isEmpty() || a.as().name().equals(capacity)))
         .orElse(where.equals(AWAY));
   }
 

@@ -95,7 +95,7 @@ public final class PeopleUrls {
     if (readsHistory) {
       tabs.add(tab(caller, "History", "/history", activeTab));
     }
-    if (caller.maySeeAccessLog()) {
+    if (caller.canSeeAccessLog()) {
       tabs.add(tab(caller, "Access log", ACCESS_LOG, activeTab));
       tabs.add(
           Link.to(

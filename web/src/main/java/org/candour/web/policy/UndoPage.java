@@ -93,7 +93,7 @@ public record UndoPage(
         .map(YamlLayout::of)
         .<Object>flatMap(
             layout ->
-                view.clashes().stream()
+                view.conflicts().stream()
                     .map(PolicyTextService.MergeConflict::path)
                     .map(path -> layout.flatMap(yamlLayout -> yamlLayout.value(path))))
         .toList();

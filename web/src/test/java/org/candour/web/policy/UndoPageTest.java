@@ -64,7 +64,7 @@ class UndoPageTest {
             1,
             Optional.empty(),
             List.of(),
-            merged.clashes());
+            merged.conflicts());
     UndoPage page = UndoPage.conflict(view, 2, ANN, "/p/f/policy/draft", UndoPageTest::text);
     assertEquals(
         List.of(

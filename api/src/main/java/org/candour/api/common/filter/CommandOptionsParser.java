@@ -101,7 +101,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
     return idempotencyKeyOnly().confirmingMatches(matchReason(json).orElse(""));
   }
 
-  /** The same, with any reason for not following the procedure. */
+  /** Like {@link #sharing}, with any reason for not following the procedure. */
   public CommandOptions sharingWithOverride(JsonRequest json) {
     return new CommandOptions(
         EntryBasis.ACT,

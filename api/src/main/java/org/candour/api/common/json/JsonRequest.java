@@ -39,10 +39,10 @@ public final class JsonRequest {
   private final Map<String, Reason> errors;
   private final Set<String> readFields = new LinkedHashSet<>();
 
-  private JsonRequest(ObjectNode sent, String path, Map<String, Reason> faults) {
+  private JsonRequest(ObjectNode sent, String path, Map<String, Reason> errors) {
     this.sent = sent;
     this.path = path;
-    this.errors = faults;
+    this.errors = errors;
   }
 
   public static JsonRequest of(ObjectNode sent) {

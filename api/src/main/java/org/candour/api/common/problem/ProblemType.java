@@ -98,12 +98,12 @@ public enum ProblemType {
 
   private final int status;
   private final String title;
-  private final String means;
+  private final String explanation;
 
-  ProblemType(int status, String title, String means) {
+  ProblemType(int status, String title, String explanation) {
     this.status = status;
     this.title = title;
-    this.means = means;
+    this.explanation = explanation;
   }
 
   /** Returns the HTTP status code. */
@@ -118,7 +118,7 @@ public enum ProblemType {
 
   /** Returns the explanation and advice for client developers. */
   public String explanation() {
-    return means;
+    return explanation;
   }
 
   /** Returns the last path segment of the type's URL. */

@@ -86,7 +86,7 @@ public record AuditView(
                                     id,
                                     FrameworkNames.agency(caller.framework(), id),
                                     !step.byAgency().containsKey(id),
-                                    !caller.maySeeAccessLog() && caller.agencies().contains(id))))
+                                    !caller.canSeeAccessLog() && caller.agencies().contains(id))))
             .sorted(Comparator.comparing(Party::name, NameComparator.UK))
             .toList();
     boolean waits =

@@ -43,7 +43,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, SharingService::awaiting).orElse(List.of());
   }
 
-  /** The same, within a request. */
+  /** Like {@link #awaiting(TenantUser)}, within an existing request. */
   public static List<SharedLearning> awaiting(RequestContext request) {
     Set<String> agencies = new SharedLearningReader(request).responsibleFor();
     return read(request, repository(request).casesAwaiting(request.partnership(), agencies))

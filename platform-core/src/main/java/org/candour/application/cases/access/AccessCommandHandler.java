@@ -120,7 +120,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   Optional<AccessView> view(RequestContext.OpenedCase opened) {
     PersonId person = context().person();
     boolean answers = Engine.decidesAccessRequests(opened.caseFile(), opened.assessment(), person);
-    boolean declares = Engine.mayDeclareConflicts(opened.caseFile(), opened.assessment(), person);
+    boolean declares = Engine.canDeclareConflicts(opened.caseFile(), opened.assessment(), person);
     List<AccessView.AgencyRepresentatives> agencies =
         new AgencyRepresentativeViewBuilder(context().request(), opened).namedBy(person);
     boolean managesAccess =

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -192,12 +191,8 @@ public record CaseChronology(
   /** Returns text such as "24 events from 5 agencies". */
   public String totals() {
     long agencies = events.stream().map(ChronologyEvent::agency).distinct().count();
-    return String.format(
-        Locale.UK,
-        "%,d %s from %d %s",
-        events.size(),
-        Plural.choose(events.size(), "event", "events"),
-        agencies,
-        Plural.choose(agencies, "agency", "agencies"));
+    return Plural.groupedCount(events.size(), "event")
+        + " from "
+        + Plural.count(agencies, "agency", "agencies");
   }
 }

@@ -161,7 +161,7 @@ public class AttachmentService {
     List<FileView> files = files(request, opened.row().id(), view.history());
     Map<AttachmentTarget, Boolean> allowed = new HashMap<>();
     Predicate<AttachmentTarget> mayAttach =
-        target -> allowed.computeIfAbsent(target, key -> mayAttach(request, key));
+        target -> allowed.computeIfAbsent(target, key -> canAttach(request, key));
     String reference = opened.row().reference();
     return new FilesView(
         request.caller(),
@@ -177,7 +177,7 @@ public class AttachmentService {
   }
 
   /** Asks the same validation that an upload goes through, so that no offer is refused. */
-  private boolean mayAttach(RequestContext request, AttachmentTarget target) {
+  private boolean canAttach(RequestContext request, AttachmentTarget target) {
     return new AttachFileHandler(
             runner, queries, request.caller().user(), target, CommandOptions.now())
         .isAllowed(request, Optional.empty());
@@ -226,7 +226,7 @@ public class AttachmentService {
       Optional<MeetingView> meeting,
       List<JournalEntry> entries) {
     List<FileView> files = files(request, Ids.ofBody(target.body()), entries);
-    boolean mayAttach = mayAttach(request, target);
+    boolean mayAttach = canAttach(request, target);
     return new FilesView(
         request.caller(),
         Optional.empty(),

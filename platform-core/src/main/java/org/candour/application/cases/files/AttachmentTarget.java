@@ -2,7 +2,6 @@ package org.candour.application.cases.files;
 
 import java.util.Optional;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.pathway.Paper;
 
 /** The case, step or meeting that a file is attached to. */
 public sealed interface AttachmentTarget {
@@ -28,12 +27,6 @@ public sealed interface AttachmentTarget {
     /** Targets the case as a whole. */
     public InCase(String reference) {
       this(reference, Optional.empty(), Optional.empty());
-    }
-
-    /** Targets the referral that started a review. */
-    public static InCase ofReferral(String reference, String review) {
-      return new InCase(
-          reference, Optional.of(new ReviewStepKey(review, Paper.REFERRAL)), Optional.empty());
     }
   }
 

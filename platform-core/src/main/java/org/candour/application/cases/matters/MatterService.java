@@ -62,10 +62,10 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     List<Summary> summaries = new ArrayList<>();
     for (ReviewType type : types(request).values()) {
       List<CaseRow> rows = byType.getOrDefault(type.id(), List.of());
-      boolean mayOpen = mayOpen(request, type);
+      boolean mayOpen = canOpen(request, type);
       if (mayOpen
           || !rows.isEmpty()
-          || (request.caller().maySeeAccessLog() && isCurrent(request, type))) {
+          || (request.caller().canSeeAccessLog() && isCurrent(request, type))) {
         summaries.add(
             new Summary(
                 type,
@@ -101,7 +101,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     matters.sort(
         Comparator.comparing((MatterView matter) -> !matter.open())
             .thenComparingInt(matter -> -matter.score().orElse(0)));
-    return new MatterRegister(request.caller(), type, mayOpen(request, type), matters);
+    return new MatterRegister(request.caller(), type, canOpen(request, type), matters);
   }
 
   /**
@@ -157,7 +157,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
         .anyMatch(current -> current.id().equals(type.id()));
   }
 
-  private static boolean mayOpen(RequestContext request, ReviewType type) {
+  private static boolean canOpen(RequestContext request, ReviewType type) {
     Caller caller = request.caller();
     if (caller.closed()
         || !isCurrent(request, type)

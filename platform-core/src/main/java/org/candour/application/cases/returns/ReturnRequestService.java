@@ -58,7 +58,10 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
         .orElse(Map.of());
   }
 
-  /** The same for the agencies whose returns are outstanding, within an open request. */
+  /**
+   * Like {@link #respondents}, for the agencies whose returns are outstanding, within an open
+   * request.
+   */
   public static Map<String, Respondents> outstandingRespondents(
       RequestContext request, RequestContext.OpenedCase opened) {
     List<String> outstanding =

@@ -94,7 +94,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, ReturnService::pendingApprovals).orElse(List.of());
   }
 
-  /** The same, within a request. */
+  /** Like {@link #pendingApprovals(TenantUser)}, within an existing request. */
   public static List<PendingReturnApproval> pendingApprovals(RequestContext request) {
     return request
         .tx()

@@ -125,7 +125,7 @@ public final class ImportRow {
   }
 
   /**
-   * The same for any text, such as one of several in a cell.
+   * Returns the id matched to any text, such as one of several in a cell.
    *
    * @param suggestion the id to use if the user has not chosen one; may be empty
    */
@@ -133,7 +133,10 @@ public final class ImportRow {
     return values.match(column, text, 0, "", suggestion);
   }
 
-  /** The same for a text or colour that can mean something different in each sheet. */
+  /**
+   * Like {@link #value(String, String, String)}, for a text or colour that can mean something
+   * different in each sheet.
+   */
   public Optional<String> valueInSheet(String column, String text, String suggestion) {
     return values.match(column, text, sheet, sheetName, suggestion);
   }

@@ -78,7 +78,7 @@ public final class AssessmentCache {
     return built;
   }
 
-  /** The same for a case in a list, which is kept only while there is room. */
+  /** Like {@link #get}, for a case in a list, which is kept only while there is room. */
   AssessedCase getListed(JournalKey key, CaseInputs inputs, Supplier<List<JournalEntry>> entries) {
     return get(key, inputs, entries, cases::putIfRoom);
   }

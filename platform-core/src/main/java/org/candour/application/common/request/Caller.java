@@ -72,19 +72,19 @@ public record Caller(
       String name,
       List<String> capacities,
       Set<String> agencies,
-      boolean runs,
-      boolean scrutinises,
+      boolean inBusinessUnit,
+      boolean scrutineer,
       Framework framework) {
     this(
         user,
         name,
         capacities,
         agencies,
-        runs,
-        scrutinises,
+        inBusinessUnit,
+        scrutineer,
         framework,
         false,
-        roleOf(runs, scrutinises));
+        roleOf(inBusinessUnit, scrutineer));
   }
 
   private static PrimaryRole roleOf(boolean inBusinessUnit, boolean scrutineer) {
@@ -122,14 +122,14 @@ public record Caller(
   }
 
   /** Returns whether the user may read the text of imported history. */
-  public boolean readsHistory() {
+  public boolean canReadHistory() {
     return inBusinessUnit || scrutineer;
   }
 
   /**
    * Returns whether the user may see the access log, as the business unit and the scrutineer may.
    */
-  public boolean maySeeAccessLog() {
+  public boolean canSeeAccessLog() {
     return inBusinessUnit || scrutineer;
   }
 
@@ -142,7 +142,7 @@ public record Caller(
     return inBusinessUnit;
   }
 
-  /** The same, unless the partnership is closed. */
+  /** Whether the user runs cases and the partnership is open. */
   public boolean canChangeCases() {
     return canManageCases() && !closed;
   }

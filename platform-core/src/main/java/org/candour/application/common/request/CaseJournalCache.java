@@ -32,7 +32,7 @@ final class CaseJournalCache {
     return current(partnership, row).orElseGet(() -> load(partnership, row.id(), journals));
   }
 
-  /** The same without a row, which always takes a query. */
+  /** Returns a case's journal when no row is at hand, which always takes a query. */
   PartnershipData.StoredJournal load(
       PartnershipId partnership, String caseId, JournalRepository journals) {
     return byLastEntry.load(partnership, JournalSubject.ofCase(caseId), caseId, journals);

@@ -90,11 +90,11 @@ public interface PolicyTextService {
   /**
    * The result of a merge.
    *
-   * @param clashes the sections that both sides changed
+   * @param conflicts the sections that both sides changed
    */
-  record Merged(String text, List<MergeConflict> clashes) {
+  record Merged(String text, List<MergeConflict> conflicts) {
     public Merged {
-      clashes = List.copyOf(clashes);
+      conflicts = List.copyOf(conflicts);
     }
   }
 

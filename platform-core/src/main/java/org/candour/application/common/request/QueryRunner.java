@@ -111,7 +111,7 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
             new AccessLog(partnership, tx, now).logRefused(user, kind, id);
           }
           return caller.flatMap(
-              otherCaller -> query.apply(new RequestContext(otherCaller, data, tx, now)));
+              resolvedCaller -> query.apply(new RequestContext(resolvedCaller, data, tx, now)));
         });
   }
 

@@ -58,7 +58,7 @@ final class RefusalChainWriter {
       if (queue.contains(waiting)) {
         try {
           List<Waiting> all = List.copyOf(queue);
-          write(partnership, all.stream().map(otherWaiting -> otherWaiting.refusal).toList());
+          write(partnership, all.stream().map(queued -> queued.refusal).toList());
           queue.removeAll(all);
         } catch (RuntimeException e) {
           queue.remove(waiting);

@@ -10,7 +10,7 @@ public final class DatabaseUnavailableException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  private final boolean undone;
+  private final boolean rolledBack;
 
   /**
    * Creates the exception.
@@ -20,11 +20,11 @@ public final class DatabaseUnavailableException extends RuntimeException {
    */
   public DatabaseUnavailableException(Throwable cause, boolean rolledBack) {
     super("Database unavailable", cause);
-    this.undone = rolledBack;
+    this.rolledBack = rolledBack;
   }
 
   /** Returns whether the transaction is known to have rolled back. */
   public boolean rolledBack() {
-    return undone;
+    return rolledBack;
   }
 }

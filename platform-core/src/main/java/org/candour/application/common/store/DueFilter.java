@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * Criteria for listing deadlines: becoming overdue from {@code from} (inclusive) and before {@code
- * before} (exclusive), owed by any of {@code owes}, and not in the state {@code not}. An empty
- * optional is not applied; an empty {@code owes} set matches nothing.
+ * before} (exclusive), owed by any of {@code responsibleParty}, and not in the state {@code not}.
+ * An empty optional is not applied; an empty {@code responsibleParty} set matches nothing.
  */
 public record DueFilter(
     Optional<Instant> from,

@@ -135,7 +135,7 @@ public record BusinessView(
     return caller.inBusinessUnit() && canContribute;
   }
 
-  public boolean mayChange(Item item) {
+  public boolean canChange(Item item) {
     return canAdminister() || (canContribute && item.item().wasRaisedBy(caller.user().person()));
   }
 
@@ -161,7 +161,7 @@ public record BusinessView(
     if (canRecord) {
       outcomes.add(ItemOutcome.DEFERRED);
     }
-    if (mayChange(item) && !item.item().isTaken()) {
+    if (canChange(item) && !item.item().isTaken()) {
       outcomes.add(ItemOutcome.REMOVED);
     }
     if (canRecord && isUnderWay() && caller.framework().bodies().size() > 1) {

@@ -37,8 +37,7 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
       lines.add(items.get(i).details().summary());
     }
     if (exempt > 0) {
-      lines.add(
-          "The public are excluded for " + Plural.count(exempt, "exempt item.", "exempt items."));
+      lines.add("The public are excluded for " + Plural.count(exempt, "exempt item") + ".");
     } else if (items.isEmpty()) {
       lines.add("The agenda has not been set yet.");
     }

@@ -64,7 +64,7 @@ public record UpcomingBusiness(
         rules,
         lines,
         !request.caller().closed()
-            && MeetingRecorders.mayRaiseItems(request.person(), views.authority()));
+            && MeetingRecorders.canRaiseItems(request.person(), views.authority()));
   }
 
   private static Line line(

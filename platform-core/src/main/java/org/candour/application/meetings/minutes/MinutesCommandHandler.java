@@ -158,12 +158,12 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
   }
 
   private void requireReadable() {
-    Optional<MinutesView> unread =
+    Optional<MinutesView> unreadable =
         views()
             .of(Optional.empty())
             .filter(view -> view.confirms() && !view.omissions().allowConfirmation());
-    if (unread.isPresent()) {
-      List<String> undeclared = unread.get().omissions().undeclared();
+    if (unreadable.isPresent()) {
+      List<String> undeclared = unreadable.get().omissions().undeclared();
       throw RollbackException.refused(
           Reason.integrity("minutes", "You cannot confirm minutes that you cannot read in full.")
               .withRemedy(

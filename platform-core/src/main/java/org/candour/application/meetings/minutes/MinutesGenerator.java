@@ -154,9 +154,9 @@ record MinutesGenerator(
   }
 
   private static String as(Attendee attendee) {
-    String as = attendee.as().displayText().replaceFirst("^an? ", "");
-    return Character.toUpperCase(as.charAt(0))
-        + as.substring(1)
+    String capacity = attendee.as().displayText().replaceFirst("^an? ", "");
+    return Character.toUpperCase(capacity.charAt(0))
+        + capacity.substring(1)
         + (attendee.mode() == MeetingMode.REMOTE ? ", online" : "");
   }
 

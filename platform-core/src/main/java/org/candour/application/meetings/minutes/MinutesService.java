@@ -39,7 +39,7 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, MinutesService::waiting).orElse(List.of());
   }
 
-  /** The same, within a request. */
+  /** Like {@link #waiting(TenantUser)}, within an existing request. */
   public static List<MinutesView.Waiting> waiting(RequestContext request) {
     return request
         .tx()

@@ -65,11 +65,11 @@ record MergedChronology(PackReviewSnapshot of) {
         Engine.paperSources(of.view().history(), of.review(), paper.paper(), of.made()).stream()
             .map(PaperSource::sequence)
             .collect(Collectors.toCollection(TreeSet::new));
-    List<JournalEntry> standing =
+    List<JournalEntry> activeEntries =
         of.view().history().stream()
             .filter(entry -> !of.takenBack().contains(entry.sequence()))
             .toList();
-    return Engine.mergedRows(standing, of.review(), paper.paper(), of.made())
+    return Engine.mergedRows(activeEntries, of.review(), paper.paper(), of.made())
         .filter(merged -> !merged.lines().isEmpty())
         .map(merged -> part(paper.paper().id(), paper.paper().name(), from, lines(merged)));
   }
@@ -136,13 +136,19 @@ record MergedChronology(PackReviewSnapshot of) {
         .toList();
   }
 
-  private static ChronologyTable.Line line(AgencyEntry told, List<String> columns, int at) {
+  private static ChronologyTable.Line line(AgencyEntry agencyEntry, List<String> columns, int at) {
     List<String> cells =
         columns.stream()
-            .map(id -> Optional.ofNullable(told.entry().get(id)).map(Value::displayText).orElse(""))
+            .map(
+                id ->
+                    Optional.ofNullable(agencyEntry.entry().get(id))
+                        .map(Value::displayText)
+                        .orElse(""))
             .toList();
     return new ChronologyTable.Line(
-        Chronology.day(told.entry()), told.agency(), with(cells, at, told.agency()));
+        Chronology.day(agencyEntry.entry()),
+        agencyEntry.agency(),
+        with(cells, at, agencyEntry.agency()));
   }
 
   private PackedPart part(String id, String name, Set<Long> from, ChronologyTable lines) {

@@ -35,19 +35,19 @@ public enum MailFailure {
       "The mail server could not be reached.",
       "We will try again. If this continues, contact your IT support.");
 
-  private final boolean last;
+  private final boolean permanent;
   private final String text;
   private final String remedy;
 
-  MailFailure(boolean last, String message, String remedy) {
-    this.last = last;
+  MailFailure(boolean permanent, String message, String remedy) {
+    this.permanent = permanent;
     this.text = message;
     this.remedy = remedy;
   }
 
   /** Returns whether the failure is permanent, so that a retry is pointless. */
   public boolean permanent() {
-    return last;
+    return permanent;
   }
 
   /** Returns the description of the failure. */

@@ -35,7 +35,7 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, MailService::failed).orElse(0);
   }
 
-  /** The same, within a request. */
+  /** Like {@link #failed(TenantUser)}, within an existing request. */
   public static int failed(RequestContext request) {
     return new MailViewBuilder(request).failed();
   }

@@ -22,16 +22,16 @@ record MailViewBuilder(RequestContext request) {
   private static final int MAX_UNDELIVERED = 200;
 
   MailView view() {
-    boolean runs = request.caller().inBusinessUnit();
+    boolean inBusinessUnit = request.caller().inBusinessUnit();
     return new MailView(
         address(),
         request
             .tx()
             .repository(OutboxRepository.class)
             .hasDailyDigest(request.partnership(), request.person()),
-        runs,
-        runs ? notSent() : List.of(),
-        runs ? unreached() : List.of());
+        inBusinessUnit,
+        inBusinessUnit ? notSent() : List.of(),
+        inBusinessUnit ? unreached() : List.of());
   }
 
   /** Returns the number of failed emails that need manual action. */

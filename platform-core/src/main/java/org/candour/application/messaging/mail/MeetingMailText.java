@@ -72,7 +72,8 @@ final class MeetingMailText {
             "Please declare any interests, then read "
                 + (late ? "them" : "the pack")
                 + " ("
-                + Plural.count(pages, "page)", "pages)"),
+                + Plural.count(pages, "page")
+                + ")",
             path),
         APOLOGIES);
   }

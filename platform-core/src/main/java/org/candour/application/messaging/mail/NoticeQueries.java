@@ -124,8 +124,8 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
       ReviewStatus review, Step.Obligation duty, NoticeRecipients recipients) {
     return NoticeRecipients.sent(opened.caseFile(), opened.assessment(), review, duty).stream()
         .reduce((first, last) -> last)
-        .filter(last -> !recipients.told().isEmpty())
-        .map(last -> new NoticeView.Notified(last.happened(), named(recipients.told())));
+        .filter(last -> !recipients.alreadyNotified().isEmpty())
+        .map(last -> new NoticeView.Notified(last.happened(), named(recipients.alreadyNotified())));
   }
 
   private Optional<Sending> sending(String about) {

@@ -25,13 +25,13 @@ import org.candour.engine.validation.KnownEntry;
  * The recipients of a notice. The notice is given once all of them have been notified, by email or
  * otherwise.
  *
- * @param told those already emailed since the event being notified
+ * @param alreadyNotified those already emailed since the event being notified
  * @param to those who can be emailed and have not been
  * @param without those not yet notified who have no work email address
  * @param others the names of recipients that have no user in the partnership to receive the notice
  */
 public record NoticeRecipients(
-    Set<PersonId> told, Set<PersonId> to, Set<PersonId> without, List<String> others) {
+    Set<PersonId> alreadyNotified, Set<PersonId> to, Set<PersonId> without, List<String> others) {
 
   /** Resolves the recipients from the current state of a case. */
   public static NoticeRecipients of(
@@ -42,19 +42,20 @@ public record NoticeRecipients(
       ReviewStatus review,
       Step.Obligation duty) {
     Comparator<PersonId> byId = Comparator.comparing(PersonId::value);
-    Set<PersonId> told = new TreeSet<>(byId);
-    deliveredByMail(context, caseId, sent(caseFile, assessment, review, duty)).forEach(told::add);
+    Set<PersonId> alreadyNotified = new TreeSet<>(byId);
+    deliveredByMail(context, caseId, sent(caseFile, assessment, review, duty))
+        .forEach(alreadyNotified::add);
     Set<PersonId> reached = context.reachablePeople();
     Set<PersonId> to = new TreeSet<>(byId);
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
     for (Owner owner : duty.recipients()) {
       Engine.recipients(caseFile, assessment, review, owner).stream()
-          .filter(person -> !told.contains(person))
+          .filter(person -> !alreadyNotified.contains(person))
           .forEach(person -> (reached.contains(person) ? to : without).add(person));
       others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, owner));
     }
-    return new NoticeRecipients(told, to, without, others.stream().distinct().toList());
+    return new NoticeRecipients(alreadyNotified, to, without, others.stream().distinct().toList());
   }
 
   /**
@@ -83,14 +84,14 @@ public record NoticeRecipients(
    */
   static List<KnownEntry> sent(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, Step.Obligation duty) {
-    List<KnownEntry> knowns =
+    List<KnownEntry> entries =
         new CaseJournalIndex(assessment.knownAt(), caseFile)
             .review(review.review())
             .map(all -> all.reopened(review.type()).of(duty.id()))
             .orElse(List.of());
     long since =
         Stream.concat(
-                knowns.stream()
+                entries.stream()
                     .filter(entry -> entry.event() instanceof StepDone)
                     .map(KnownEntry::sequence),
                 review.steps().stream()
@@ -98,7 +99,7 @@ public record NoticeRecipients(
                     .flatMap(step -> step.sequence().stream()))
             .max(Comparator.naturalOrder())
             .orElse(0L);
-    return knowns.stream()
+    return entries.stream()
         .filter(entry -> entry.event() instanceof NoticeSent && entry.sequence() > since)
         .toList();
   }
@@ -115,7 +116,8 @@ public record NoticeRecipients(
 
   /** Returns all email recipients, whether or not their email has been delivered. */
   Set<PersonId> byMail() {
-    return Stream.concat(told.stream(), to.stream()).collect(Collectors.toUnmodifiableSet());
+    return Stream.concat(alreadyNotified.stream(), to.stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns whether every recipient has been notified. */

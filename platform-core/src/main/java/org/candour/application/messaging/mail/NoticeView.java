@@ -18,7 +18,7 @@ import org.candour.domain.time.EventTime;
  * @param needsAnswers whether recording the step requires answers, so that an email cannot complete
  *     it
  * @param sending the delivery progress, while sending is under way
- * @param told the earlier recipients, if others remain to be notified
+ * @param alreadyNotified the earlier recipients, if others remain to be notified
  */
 public record NoticeView(
     String review,
@@ -30,7 +30,7 @@ public record NoticeView(
     List<String> byHand,
     boolean needsAnswers,
     Optional<Sending> sending,
-    Optional<Notified> told) {
+    Optional<Notified> alreadyNotified) {
   public NoticeView {
     to = List.copyOf(to);
     without = List.copyOf(without);

@@ -46,7 +46,7 @@ public record RenderedMail(
     long tasks = items.stream().filter(item -> item.kind().isTask()).count();
     long updates = items.size() - tasks;
     if (tasks == 0) {
-      return "You have " + count(updates, "update");
+      return "You have " + Plural.count(updates, "update");
     }
     return "Action needed"
         + items.stream()
@@ -55,12 +55,8 @@ public record RenderedMail(
             .map(first -> " by " + MailDates.brief(first))
             .orElse("")
         + ": you have "
-        + count(tasks, "task")
-        + (updates == 0 ? "" : " and " + count(updates, "update"));
-  }
-
-  private static String count(long number, String noun) {
-    return Plural.count(number, noun);
+        + Plural.count(tasks, "task")
+        + (updates == 0 ? "" : " and " + Plural.count(updates, "update"));
   }
 
   /** Returns the paragraphs before the link. */

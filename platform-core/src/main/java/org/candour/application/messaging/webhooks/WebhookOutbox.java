@@ -100,20 +100,20 @@ public class WebhookOutbox {
           .retryLater(partnership, row.mail(), WebhookFailure.PAUSED, now.plus(PAUSE_CHECK));
       return Optional.empty();
     }
-    Optional<RecordedChange> told =
+    Optional<RecordedChange> visibleChange =
         callback.flatMap(webhookRow -> visibleChange(row, webhookRow, data, partnership, tx, now));
     Optional<WebhookCipher.Decrypted> opened =
         callback.flatMap(
             webhookRow ->
                 new WebhookCipher(keys, partnership, webhookRow.id()).decrypt(webhookRow, now));
-    if (told.isEmpty()) {
+    if (visibleChange.isEmpty()) {
       tx.repository(OutboxRepository.class)
           .end(partnership, List.of(row.id()), OutboxRow.State.DROPPED, "", now);
     } else if (opened.isEmpty()) {
       tx.repository(OutboxRepository.class)
           .end(partnership, List.of(row.id()), OutboxRow.State.FAILED, WebhookFailure.SEALED, now);
     }
-    return told.flatMap(
+    return visibleChange.flatMap(
         recordedChange ->
             opened.map(
                 to ->

@@ -84,7 +84,7 @@ public class WebhookService {
     return queries.read(user, WebhookService::failed).orElse(0);
   }
 
-  /** The same, within a request. */
+  /** Like {@link #failed(TenantUser)}, within an existing request. */
   public static int failed(RequestContext request) {
     return request.caller().inBusinessUnit() ? new WebhookViewBuilder(request).failed() : 0;
   }

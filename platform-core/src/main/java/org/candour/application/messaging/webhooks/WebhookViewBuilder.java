@@ -45,14 +45,14 @@ record WebhookViewBuilder(RequestContext request) {
 
   /** Returns the number of failed deliveries that need manual action. */
   int failed() {
-    Set<String> told =
+    Set<String> webhookIds =
         request.data().webhooks().stream().map(WebhookRow::id).collect(Collectors.toSet());
-    return told.isEmpty()
+    return webhookIds.isEmpty()
         ? 0
         : (int)
             undelivered().stream()
                 .filter(row -> row.state() == OutboxRow.State.FAILED)
-                .filter(row -> told.contains(row.webhookId()))
+                .filter(row -> webhookIds.contains(row.webhookId()))
                 .count();
   }
 

@@ -42,7 +42,7 @@ public record DirectoryView(
     return isManagedBy(caller);
   }
 
-  /** The same, unless the partnership is closed. */
+  /** Whether the reader looks after the directory and the partnership is open. */
   public boolean canEdit() {
     return canManage() && !caller.closed();
   }

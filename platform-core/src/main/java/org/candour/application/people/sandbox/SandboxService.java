@@ -150,12 +150,12 @@ public class SandboxService {
     if (tried.isEmpty()) {
       return new Outcome.NotFound<>("draft");
     }
-    List<Reason> defects =
+    List<Reason> errors =
         tried.get().policySource().isDraft()
             ? texts.errors(partnership, tried.get().text())
             : List.of();
-    if (!defects.isEmpty()) {
-      return new Outcome.Refused<>(defects);
+    if (!errors.isEmpty()) {
+      return new Outcome.Refused<>(errors);
     }
     PartnershipId sandbox =
         store.inTransactionWithRetry(tx -> provision(tx, partnership, tried.get()));

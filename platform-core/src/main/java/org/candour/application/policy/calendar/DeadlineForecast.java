@@ -60,8 +60,8 @@ record DeadlineForecast(
     moved.sort(Comparator.comparing(ClosureImpact.Moved::date, MovedDate.FIRST));
     return new DeadlineForecast(
         cases,
-        moved.stream().filter(otherMoved -> !otherMoved.date().isUnchanged()).toList(),
-        moved.stream().filter(otherMoved -> otherMoved.date().isUnchanged()).toList(),
+        moved.stream().filter(deadline -> !deadline.date().isUnchanged()).toList(),
+        moved.stream().filter(deadline -> deadline.date().isUnchanged()).toList(),
         outOfOrder,
         clears);
   }

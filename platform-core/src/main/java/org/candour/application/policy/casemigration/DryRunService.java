@@ -82,7 +82,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
                 user,
                 request ->
                     Optional.of(request)
-                        .filter(requestContext -> mayRun(requestContext, tried))
+                        .filter(requestContext -> canRun(requestContext, tried))
                         .map(requestContext -> start(requestContext, tried, text)))
             .flatMap(view -> view);
     begun.ifPresent(unused -> trigger.trigger(user.partnership()));
@@ -107,7 +107,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
     return new DryRunViewBuilder(request, id -> true, false).of(row);
   }
 
-  private static boolean mayRun(RequestContext request, String tried) {
+  private static boolean canRun(RequestContext request, String tried) {
     return request.caller().canEditPolicy() || isApprover(request, tried);
   }
 
@@ -151,7 +151,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
             user,
             request ->
                 Optional.of(request)
-                    .filter(context -> mayRun(context, tried) || context.caller().scrutineer())
+                    .filter(context -> canRun(context, tried) || context.caller().scrutineer())
                     .map(context -> preview(context, text)))
         .flatMap(found -> found);
   }
@@ -191,7 +191,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
         .read(
             user,
             request ->
-                mayRun(request, tried)
+                canRun(request, tried)
                     && request
                         .tx()
                         .repository(DryRunRepository.class)

@@ -102,7 +102,7 @@ public record AuditTrailService(QueryRunner queries) {
 
   private static Optional<ListRows.Page<RefusedCommandView>> refusals(
       RequestContext request, int page) {
-    if (!request.caller().maySeeAccessLog()) {
+    if (!request.caller().canSeeAccessLog()) {
       return Optional.empty();
     }
     request.accessLog().logRefusalList(request.caller());
@@ -112,7 +112,7 @@ public record AuditTrailService(QueryRunner queries) {
   /** Logs this access first, so that it appears in the result. */
   private static Optional<ListRows.Page<ListRows.AccessLogRow>> accessLog(
       RequestContext request, String subject, int page) {
-    if (!request.caller().maySeeAccessLog()) {
+    if (!request.caller().canSeeAccessLog()) {
       return Optional.empty();
     }
     request.accessLog().logAccess(request.caller(), ReadKind.READINGS, subject);

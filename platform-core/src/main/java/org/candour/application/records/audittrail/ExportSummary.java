@@ -204,10 +204,10 @@ public record ExportSummary(
       Optional<Sitting> sitting =
           entry.event() instanceof DecisionMade made ? made.sitting() : Optional.empty();
       sitting.ifPresent(
-          otherSitting -> {
-            section("Meeting (" + otherSitting.body() + ")");
-            for (Attendee attendee : otherSitting.present()) {
-              boolean chairs = otherSitting.chair().filter(attendee.person()::equals).isPresent();
+          meeting -> {
+            section("Meeting (" + meeting.body() + ")");
+            for (Attendee attendee : meeting.present()) {
+              boolean chairs = meeting.chair().filter(attendee.person()::equals).isPresent();
               lines.add(
                   "   Present: "
                       + attendee.shownAs()
@@ -215,8 +215,8 @@ public record ExportSummary(
                       + attendee.seat().map(s -> ", as member " + s).orElse(", not a member")
                       + (chairs ? ", in the chair" : ""));
             }
-            lines.add("   Withdrew because of a conflict of interest: " + otherSitting.withdrawn());
-            votes(otherSitting);
+            lines.add("   Withdrew because of a conflict of interest: " + meeting.withdrawn());
+            votes(meeting);
           });
     }
 

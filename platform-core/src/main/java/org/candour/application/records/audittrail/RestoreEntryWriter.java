@@ -77,7 +77,7 @@ record RestoreEntryWriter(
     return erase(id, values, Map.of("reason", new Value.Text(REPEATED_ERASURE_REASON)));
   }
 
-  /** The same with another reason, or with none. */
+  /** Like {@link #eraseAgain}, with another reason, or with none. */
   boolean erase(String id, Set<String> values, Map<String, Value> reason) {
     List<StoredEntry> stored = tx.journals().newest(partnershipId, id, 1, 0);
     if (stored.isEmpty()) {

@@ -235,8 +235,9 @@ public class TreeHeadSigner {
       before.values().forEach(tree::put);
       texts();
       journals();
-      boolean rests = last.map(h -> h.made().plus(IDLE_INTERVAL).isAfter(now)).orElse(false);
-      if (newLeaves.isEmpty() && rests) {
+      boolean signedRecently =
+          last.map(h -> h.made().plus(IDLE_INTERVAL).isAfter(now)).orElse(false);
+      if (newLeaves.isEmpty() && signedRecently) {
         return Optional.empty();
       }
       newLeaves.forEach(tree::put);
@@ -328,10 +329,10 @@ public class TreeHeadSigner {
      */
     private void exportErasures(List<String> subjects) {
       try {
-        List<String> anew = new ArrayList<>(heads.erased(partnership, subjects));
-        anew.removeAll(folder.erased(partnership.value()));
-        if (!anew.isEmpty() || !folder.hasErasureList(partnership.value())) {
-          folder.erased(partnership.value(), anew);
+        List<String> newlyErased = new ArrayList<>(heads.erased(partnership, subjects));
+        newlyErased.removeAll(folder.erased(partnership.value()));
+        if (!newlyErased.isEmpty() || !folder.hasErasureList(partnership.value())) {
+          folder.erased(partnership.value(), newlyErased);
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -35,7 +35,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
         user, scope, (request, inventory) -> impact(request, inventory, inventory.select(items)));
   }
 
-  /** The same for answers that are named by their entry and field. */
+  /** Previews the erasure of answers that are named by their entry and field. */
   public Optional<ErasureImpact> preview(
       TenantUser user, ErasureScope scope, ErasureCommand.Erase command) {
     return read(

@@ -272,7 +272,10 @@ record RecordLoader(RequestContext request) {
         .orElse("");
   }
 
-  /** The same for the subject of an audit, whom the agencies' answers need not name. */
+  /**
+   * Like {@link #familyMemberIn}, for the subject of an audit, whom the agencies' answers need not
+   * name.
+   */
   private static String auditSubjectIn(JournalEntry entry, CaseView view) {
     JournalEvent event =
         entry.event() instanceof AuditEvent.AuditConcernUpdated update
@@ -296,7 +299,10 @@ record RecordLoader(RequestContext request) {
     return latestName;
   }
 
-  /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */
+  /**
+   * Like {@link #familyMemberIn}, for a candidate for reviewer, whose quote and notes need not
+   * repeat their name.
+   */
   private static String candidateIn(JournalEntry entry) {
     Value name = entry.event().answers().getOrDefault(CommissionEvent.NAME, new Value.Nil());
     return entry.event() instanceof CommissionEvent.CandidateRecorded

@@ -180,10 +180,10 @@ public record BoardOverviewService(QueryRunner queries) {
   }
 
   private static String exactness(ReviewSummaries summaries) {
-    if (summaries.mayOpenAll(summaries.counted())) {
+    if (summaries.canOpenAll(summaries.counted())) {
       return "You can open every case counted, so numbers are exact. ";
     }
-    return summaries.counted().stream().allMatch(summaries::maySee)
+    return summaries.counted().stream().allMatch(summaries::canSee)
         ? "You can open every live case counted, so numbers are exact. "
         : "Numbers are exact only where you can see every review counted. ";
   }

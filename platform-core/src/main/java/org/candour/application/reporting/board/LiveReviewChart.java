@@ -65,7 +65,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
     Counting counting = viewpoint.counting(live);
     List<CountedRow> open =
         viewpoint.purpose() == Viewpoint.Purpose.READER
-            ? CountedRow.matching(live, row -> viewpoint.mayOpen(row.review()))
+            ? CountedRow.matching(live, row -> viewpoint.canOpen(row.review()))
             : List.of();
     String headline = headline(live, counting);
     if (open.isEmpty()) {

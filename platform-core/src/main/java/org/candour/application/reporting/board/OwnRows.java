@@ -25,7 +25,7 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
 
   /** Counts only the rows that the reader may see one by one. */
   static OwnRows onlyOwn(Viewpoint viewpoint, List<CountedRow> all, String noun) {
-    List<CountedRow> own = CountedRow.matching(all, row -> viewpoint.maySee(row.review()));
+    List<CountedRow> own = CountedRow.matching(all, row -> viewpoint.canSee(row.review()));
     return new OwnRows(
         viewpoint.counting(own),
         true,
@@ -40,6 +40,6 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
   }
 
   boolean includes(CountedRow row) {
-    return !onlyOwn || counting.viewpoint().maySee(row.review());
+    return !onlyOwn || counting.viewpoint().canSee(row.review());
   }
 }

@@ -103,13 +103,13 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
             .toList();
     List<Entry> entries =
         all.stream()
-            .filter(summaries::maySee)
+            .filter(summaries::canSee)
             .map(
                 review ->
                     new Entry(
                         summaries.forDisplay(review),
                         endorsement(request, review),
-                        summaries.mayOpen(review),
+                        summaries.canOpen(review),
                         summaries.day()))
             .toList();
     return new ReviewLog(

@@ -48,7 +48,7 @@ final class WaitingItems {
     framework = request.caller().framework();
     Owner.ResolutionContext seats =
         framework.seats(request.data().appointments().at(request.now()), Facts.none());
-    Set<String> boards = request.caller().maySeeAccessLog() ? approversOfAnnualReports() : Set.of();
+    Set<String> boards = request.caller().canSeeAccessLog() ? approversOfAnnualReports() : Set.of();
     Map<String, Boolean> wanted = new HashMap<>();
     isWanted =
         owner ->
@@ -101,7 +101,7 @@ final class WaitingItems {
   List<Decision> decisions() {
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
         summaries.counted().stream()
-            .filter(row -> !row.imported() && row.isRunning() && summaries.mayOpen(row))
+            .filter(row -> !row.imported() && row.isRunning() && summaries.canOpen(row))
             .collect(
                 Collectors.toMap(
                     row -> new SummaryRepository.ReviewKey(row.subject(), row.review()),
@@ -158,13 +158,13 @@ final class WaitingItems {
 
   /** Returns the overdue actions that the reader may see, as one item. */
   Optional<BoardOverview.Item> overdueActions() {
-    List<ReviewSummary> seen = summaries.counted().stream().filter(summaries::maySee).toList();
+    List<ReviewSummary> seen = summaries.counted().stream().filter(summaries::canSee).toList();
     List<CountedRow> overdue =
         CountedRow.actions(
             seen, action -> action.due().filter(due -> action.isOverdue(summaries.day())));
     long imported = overdue.stream().filter(row -> row.review().imported()).count();
     boolean partial = seen.size() < summaries.counted().size();
-    String importedPath = request.caller().readsHistory() ? "history?actions=open" : "overview";
+    String importedPath = request.caller().canReadHistory() ? "history?actions=open" : "overview";
     return overdue.stream()
         .map(CountedRow::day)
         .min(Comparator.naturalOrder())
@@ -187,7 +187,7 @@ final class WaitingItems {
   /** Returns whether the reader may open an action, live or imported, that is still open. */
   boolean hasOpenActions(boolean imported) {
     return summaries.counted().stream()
-        .filter(row -> row.imported() == imported && summaries.mayOpen(row))
+        .filter(row -> row.imported() == imported && summaries.canOpen(row))
         .flatMap(row -> row.actions().stream())
         .anyMatch(ActionSummary::isOpen);
   }
@@ -195,7 +195,7 @@ final class WaitingItems {
   List<BoardOverview.Item> changes() {
     Milestones recent = new Milestones(summaries.day().minusDays(RECENT_DAYS), new ArrayList<>());
     for (ReviewSummary review : summaries.reviews()) {
-      if (summaries.mayOpen(review)) {
+      if (summaries.canOpen(review)) {
         recent.add(review, Optional.of(review.received()), "Referred: " + review.typeName());
         recent.add(
             review,

@@ -49,7 +49,7 @@ final class FiguresCalculator {
         summaries.reviews().stream()
             .filter(row -> row.concept().equals(concept) && years.covers(row.received()))
             .toList();
-    this.seen = row -> !forPaper && summaries.maySee(row);
+    this.seen = row -> !forPaper && summaries.canSee(row);
     this.exact = !forPaper && rows.stream().allMatch(seen);
     this.available = exact || years.equals(Years.standard(summaries.day()));
   }

@@ -73,7 +73,7 @@ public record Counting(
   /** Returns the small part of a group that subtraction would isolate, or else its size. */
   private long unknown(List<CountedRow> group) {
     long closed =
-        unopened == 0 ? 0 : group.stream().filter(row -> !viewpoint.maySee(row.review())).count();
+        unopened == 0 ? 0 : group.stream().filter(row -> !viewpoint.canSee(row.review())).count();
     long inSmallParts =
         parts.stream()
             .flatMap(partition -> group.stream().flatMap(row -> partition.partOf(row).stream()))

@@ -48,12 +48,12 @@ public record Viewpoint(
     return new Viewpoint(summaries.asAt(day), purpose, alsoGivenBy);
   }
 
-  public boolean mayOpen(ReviewSummary row) {
-    return summaries.mayOpen(row);
+  public boolean canOpen(ReviewSummary row) {
+    return summaries.canOpen(row);
   }
 
-  public boolean maySee(ReviewSummary row) {
-    return summaries.maySee(row);
+  public boolean canSee(ReviewSummary row) {
+    return summaries.canSee(row);
   }
 
   /** Returns the rule for figures about these rows. */
@@ -61,7 +61,7 @@ public record Viewpoint(
     long unopened =
         purpose == Purpose.RELEASE
             ? 0
-            : population.stream().filter(row -> !maySee(row.review())).count();
+            : population.stream().filter(row -> !canSee(row.review())).count();
     return new Counting(
         this, SmallNumbers.of(purpose == Purpose.READER && unopened == 0), unopened, alsoGivenBy);
   }

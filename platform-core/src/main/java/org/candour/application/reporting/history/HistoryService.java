@@ -110,7 +110,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         .read(
             user,
             request ->
-                mayRead(request)
+                canRead(request)
                     ? repository(request).withoutText(request.partnership()).stream()
                         .filter(review -> PastReviewView.of(request, review).isDueForDisposal())
                         .count()
@@ -135,7 +135,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         user,
         ReadKind.PAPER,
         request -> {
-          Optional<T> shown = mayRead(request) ? query.apply(request) : Optional.empty();
+          Optional<T> shown = canRead(request) ? query.apply(request) : Optional.empty();
           if (shown.isPresent()) {
             request
                 .accessLog()
@@ -145,8 +145,8 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         });
   }
 
-  private static boolean mayRead(RequestContext request) {
-    return request.caller().readsHistory();
+  private static boolean canRead(RequestContext request) {
+    return request.caller().canReadHistory();
   }
 
   /** Deletes a past review, or one of its items, for good. */

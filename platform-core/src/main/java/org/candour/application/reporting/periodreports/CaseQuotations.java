@@ -58,7 +58,7 @@ final class CaseQuotations {
   }
 
   private Optional<Source> source(ReviewSummary row) {
-    if (row.imported() || !viewpoint.mayOpen(row)) {
+    if (row.imported() || !viewpoint.canOpen(row)) {
       return Optional.empty();
     }
     return cases.computeIfAbsent(
@@ -79,7 +79,7 @@ final class CaseQuotations {
   }
 
   private Optional<PastReview> past(ReviewSummary row) {
-    return row.imported() && viewpoint.mayOpen(row)
+    return row.imported() && viewpoint.canOpen(row)
         ? imported.computeIfAbsent(
             row.subject(),
             id -> request.tx().repository(HistoryRepository.class).find(request.partnership(), id))

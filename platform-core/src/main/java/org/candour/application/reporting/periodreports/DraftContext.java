@@ -53,7 +53,7 @@ final class DraftContext {
 
   ReportTable.Line line(List<CountedRow> sources, String... cells) {
     return new ReportTable.Line(
-        List.of(cells), CountedRow.matching(sources, row -> viewpoint.mayOpen(row.review())));
+        List.of(cells), CountedRow.matching(sources, row -> viewpoint.canOpen(row.review())));
   }
 
   void gap(PeriodReportTemplate.Section section, String text) {

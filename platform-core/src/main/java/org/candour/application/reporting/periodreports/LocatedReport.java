@@ -99,7 +99,7 @@ record LocatedReport(
         .map(found -> request.reads(found.row().id(), found.status().matter().review()))
         .orElseGet(
             () ->
-                request.caller().maySeeAccessLog()
+                request.caller().canSeeAccessLog()
                     || holdsAny(
                         Stream.concat(
                                 type.referral().by().stream(),

@@ -62,7 +62,7 @@ final class PeriodReportViewBuilder {
     return FrozenTables.differences(
         frozen,
         now.tables().stream().filter(table -> !now.incomplete().contains(table.id())).toList(),
-        summaries.mayOpenAll(summaries.counted()));
+        summaries.canOpenAll(summaries.counted()));
   }
 
   private PeriodReportView view(

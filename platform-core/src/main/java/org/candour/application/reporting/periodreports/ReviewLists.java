@@ -42,7 +42,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
   }
 
   private String findings(ReviewSummary review, String label) {
-    if (!draft.viewpoint.mayOpen(review)) {
+    if (!draft.viewpoint.canOpen(review)) {
       draft.markIncomplete(id);
       return CaseQuotations.CLOSED;
     }
@@ -181,7 +181,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
   }
 
   private boolean isShown(ReviewSummary review) {
-    boolean open = draft.viewpoint.mayOpen(review);
+    boolean open = draft.viewpoint.canOpen(review);
     if (!open) {
       draft.markIncomplete(id);
     } else {

@@ -254,7 +254,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     Counting counting = counting(invoiced, PeriodReportTemplate.Listing.COSTS);
     boolean shown =
         !counting.count(invoiced).withheld()
-            && (draft.request.caller().maySeeAccessLog() || !SmallNumbers.isSmall(invoiced.size()));
+            && (draft.request.caller().canSeeAccessLog() || !SmallNumbers.isSmall(invoiced.size()));
     return new ReportTable(
         id,
         section.id(),

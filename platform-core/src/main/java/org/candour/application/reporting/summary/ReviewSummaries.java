@@ -11,7 +11,7 @@ import org.candour.engine.summary.ReviewSummary;
  * Every review and matter of a partnership as at one day, for one reader.
  *
  * <p>The rows include those that the reader may not open, so that totals are whole. Show a row, or
- * a small number, only where {@link #maySee} allows it, and its text only where {@link #mayOpen}
+ * a small number, only where {@link #canSee} allows it, and its text only where {@link #canOpen}
  * does.
  */
 public final class ReviewSummaries {
@@ -74,22 +74,22 @@ public final class ReviewSummaries {
     return access.apply(row);
   }
 
-  public boolean mayOpen(ReviewSummary row) {
+  public boolean canOpen(ReviewSummary row) {
     return access(row) == Access.OPEN;
   }
 
   /** Returns whether the reader may see the row alone, and so exact numbers of such rows. */
-  public boolean maySee(ReviewSummary row) {
-    return mayOpen(row) || access(row) == Access.WITHOUT_TEXT;
+  public boolean canSee(ReviewSummary row) {
+    return canOpen(row) || access(row) == Access.WITHOUT_TEXT;
   }
 
   /** Returns a row for display. An imported reference is free text, which may include a name. */
   public ReviewSummary forDisplay(ReviewSummary row) {
-    return mayOpen(row) ? row : row.withReference("Past review");
+    return canOpen(row) ? row : row.withReference("Past review");
   }
 
   /** Returns whether the reader may open all these rows. */
-  public boolean mayOpenAll(Collection<ReviewSummary> some) {
-    return some.stream().allMatch(this::mayOpen);
+  public boolean canOpenAll(Collection<ReviewSummary> some) {
+    return some.stream().allMatch(this::canOpen);
   }
 }

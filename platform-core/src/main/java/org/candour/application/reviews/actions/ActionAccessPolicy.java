@@ -51,7 +51,7 @@ public record ActionAccessPolicy(RequestContext request) {
     return visiblePlan(loaded.caseFile(), loaded.assessment()).in(row, loaded.caseFile());
   }
 
-  /** The same for several cases, read together. The result is by case id. */
+  /** Returns the visible actions of several cases, read together. The result is by case id. */
   Map<String, VisibleActions> visibleIn(Collection<String> caseIds) {
     List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
     List<StoredCase> cases = request.data().cases().listed(rows);
@@ -99,7 +99,10 @@ public record ActionAccessPolicy(RequestContext request) {
     return Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 
-  /** The same across all cases. The projection finds the candidates; each case's view decides. */
+  /**
+   * Lists the visible actions across all cases. The projection finds the candidates; each case's
+   * view decides.
+   */
   public List<ActionItem> list(ActionFilter filter) {
     return list(filter, this::visibleIn);
   }

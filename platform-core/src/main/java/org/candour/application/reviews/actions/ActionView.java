@@ -51,7 +51,10 @@ public record ActionView(
     return view.caller().canManageCases() && !view.assessment().reviews().isEmpty();
   }
 
-  /** The same, unless the partnership is closed or the case was opened by mistake. */
+  /**
+   * Like {@link #canManagePlan}, but false if the partnership is closed or the case was opened by
+   * mistake.
+   */
   public static boolean canAddTo(CaseView view) {
     return canManagePlan(view) && !view.caller().closed() && view.assessment().mistake().isEmpty();
   }

@@ -107,7 +107,7 @@ public record CommissionView(
     return caseView.caller().canManageCases();
   }
 
-  /** The same for the reader of a case, if it can still be changed. */
+  /** Like {@link #canManage}, for the reader of a case, if it can still be changed. */
   public static boolean canChange(CaseView view) {
     return view.caller().canManageCases() && isWritable(view);
   }

@@ -99,7 +99,7 @@ final class DocumentsViewBuilder {
         DocumentRoles.of(opened.caseFile(), opened.assessment(), review, document);
     Comments comments = Comments.on(seen, document.id());
     boolean writable = !request.caller().closed() && view.erased().isEmpty();
-    boolean manages = roles.mayManage(request.person());
+    boolean manages = roles.canManage(request.person());
     return new DocumentView(
         review.review(),
         document,
@@ -188,7 +188,7 @@ final class DocumentsViewBuilder {
         .filter(
             person ->
                 roles.isAsked(person, round)
-                    && !roles.mayManage(person)
+                    && !roles.canManage(person)
                     && !excluded.contains(person))
         .filter(person -> !comments.hasReplied(person, round.event().version()))
         .map(this::name)

@@ -12,7 +12,8 @@ public final class DocumentNames {
   /** Returns a name such as "AL-2027-0002 Letter to the referrer". It never names a person. */
   public static String of(CaseView view, ReviewStatus review, String document) {
     List<String> reviews = view.assessment().reviews().stream().map(ReviewStatus::review).toList();
-    String which = reviews.size() > 1 ? " review " + (reviews.indexOf(review.review()) + 1) : "";
-    return view.reference() + which + " " + document;
+    String reviewSuffix =
+        reviews.size() > 1 ? " review " + (reviews.indexOf(review.review()) + 1) : "";
+    return view.reference() + reviewSuffix + " " + document;
   }
 }

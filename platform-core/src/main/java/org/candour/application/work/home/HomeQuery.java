@@ -42,7 +42,7 @@ record HomeQuery(
   /** The dated tasks, and the undated ones, shown beside other content. */
   private static final int TASKS = 6;
 
-  /** The same for an agency contact, whose home page is only their tasks. */
+  /** The tasks shown to an agency contact, whose home page is only their tasks. */
   private static final int REQUESTS = 25;
 
   private static final int MAX_APPROVALS = 100;

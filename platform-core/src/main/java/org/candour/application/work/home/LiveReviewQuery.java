@@ -39,7 +39,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   /** The reviews shown in each phase to users who see every case. */
   private static final int ROWS = 10;
 
-  /** The same for other users, for whom each case is checked against its journal. */
+  /**
+   * The reviews shown in each phase to other users, for whom each case is checked against its
+   * journal.
+   */
   private static final int CHECKED_ROWS = 3;
 
   private static final int MAX_LIMITS = 100;

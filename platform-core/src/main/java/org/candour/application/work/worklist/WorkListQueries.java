@@ -384,7 +384,7 @@ public record WorkListQueries(RequestContext request) {
       List<CaseRow> cases,
       Map<String, ListRows.Found> found,
       Map<String, List<ReviewProgressRow>> reviews) {
-    boolean seesAll = request.caller().maySeeAccessLog();
+    boolean seesAll = request.caller().canSeeAccessLog();
     Map<String, Instant> visible =
         seesAll
             ? Map.of()

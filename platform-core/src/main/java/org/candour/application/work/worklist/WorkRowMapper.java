@@ -55,7 +55,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
    */
   static String initials(RequestContext request, CaseSubject subject) {
     boolean shown =
-        request.caller().maySeeAccessLog()
+        request.caller().canSeeAccessLog()
             || request.data().history().versions().stream()
                 .allMatch(framework -> framework.access().declarations().isEmpty());
     return shown ? subject.initials() : "";
@@ -109,7 +109,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
   private Optional<String> late(DueRow row, Optional<Step> step) {
     Optional<Limit> unit =
         step.stream()
-            .flatMap(otherStep -> otherStep.limits().stream())
+            .flatMap(definition -> definition.limits().stream())
             .filter(limit -> limit.rule().id().value().equals(row.rule()))
             .findFirst()
             .flatMap(limit -> Lateness.unit(limit.shape()));

@@ -92,14 +92,14 @@ public record CastingVote(
     if (poll.chair().isEmpty()) {
       return Optional.of("No chair is recorded, so there is no casting vote.");
     }
-    if (poll.present().stream().anyMatch(attendee -> mayCast(attendee, poll.chair().get()))) {
+    if (poll.present().stream().anyMatch(attendee -> canCast(attendee, poll.chair().get()))) {
       return Optional.empty();
     }
     return Optional.of(
         "The chair is not " + (electorate.inRoomOnly() ? "in the room" : "present") + ".");
   }
 
-  private boolean mayCast(Attendee attendee, PersonId chair) {
+  private boolean canCast(Attendee attendee, PersonId chair) {
     return attendee.person().equals(chair)
         && !(electorate.inRoomOnly() && attendee.mode() == MeetingMode.REMOTE);
   }

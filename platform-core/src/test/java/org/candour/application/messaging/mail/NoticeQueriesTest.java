@@ -279,7 +279,9 @@ class NoticeQueriesTest {
     assertEquals(others, after.manualRecipients());
     assertEquals(
         List.of("director", "nurse"),
-        after.told().orElseThrow().people().stream().map(NoticeView.Person::name).toList());
+        after.alreadyNotified().orElseThrow().people().stream()
+            .map(NoticeView.Person::name)
+            .toList());
     assertFalse(after.canBeSent());
     assertInstanceOf(Outcome.Refused.class, told.sends(minutes(3)), "nobody is left for a mail");
 
@@ -354,6 +356,6 @@ class NoticeQueriesTest {
     told.withdraw("notice");
     done(told.does("director", NOW, first));
     assertEquals(List.of("director"), told.to());
-    assertEquals(Optional.empty(), told.seen().told());
+    assertEquals(Optional.empty(), told.seen().alreadyNotified());
   }
 }

@@ -388,7 +388,7 @@ class HistoryImportTest {
         .hasSize(2)
         .allMatch(ActionSummary::isOpen);
     assertThat(rowsIn("outbox") + rowsIn("due") + rowsIn("case_action")).isZero();
-    assertThat(summaries("nurse").mayOpen(review)).isFalse();
+    assertThat(summaries("nurse").canOpen(review)).isFalse();
     assertThat(summaries("nurse").forDisplay(review).reference()).isEqualTo("Past review");
     assertThat(history().view(panel.user("nurse"), review.subject())).isEmpty();
     assertThat(history().list(panel.user("nurse"), false, 1)).isEmpty();

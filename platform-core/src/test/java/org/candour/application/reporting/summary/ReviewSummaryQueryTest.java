@@ -98,8 +98,8 @@ class ReviewSummaryQueryTest {
     panel.appoint("teacher", "schools", "agency", Optional.empty());
     String reference = caseWithAction(panel);
     ReviewSummary review = read(panel, "manager").reviews().get(0);
-    assertThat(read(panel, "manager").mayOpen(review)).isTrue();
-    assertThat(read(panel, "nurse").mayOpen(review)).isTrue();
+    assertThat(read(panel, "manager").canOpen(review)).isTrue();
+    assertThat(read(panel, "nurse").canOpen(review)).isTrue();
     assertThat(read(panel, "teacher").access(review)).isEqualTo(ReviewSummaries.Access.COUNTED);
 
     done(

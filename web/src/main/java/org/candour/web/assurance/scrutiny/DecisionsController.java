@@ -81,7 +81,7 @@ public class DecisionsController extends AbstractController {
     return new Row(
         Link.to(
             review.reference() + (review.imported() ? " (imported)" : ""),
-            review.imported() && !caller.readsHistory()
+            review.imported() && !caller.canReadHistory()
                 ? ""
                 : WorkspaceUrls.base(caller) + "/" + review.path()),
         LondonTime.format(review.received()),

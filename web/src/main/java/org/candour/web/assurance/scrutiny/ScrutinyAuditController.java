@@ -81,7 +81,7 @@ public class ScrutinyAuditController extends AbstractController {
     ScrutinyWorkspace workspace = audits.workspace(user()).orElseThrow(NotFoundException::new);
     Caller caller = workspace.caller();
     List<Link> tabs =
-        caller.maySeeAccessLog()
+        caller.canSeeAccessLog()
             ? ScrutinyUrls.tabs(caller, WorkspaceUrls.audits(caller))
             : List.of();
     return new FormPage(

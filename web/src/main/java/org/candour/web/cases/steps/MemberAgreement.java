@@ -40,14 +40,14 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
 
   DecisionCommand.Agree agree(
       String to, Optional<LocalDate> until, Optional<String> reason, Map<String, Value> answers) {
-    Agreed.Act otherAct =
+    Agreed.Act agreedAct =
         switch (act) {
           case ENDORSE -> Agreed.Act.ENDORSE;
           case EXTEND -> Agreed.Act.EXTEND;
           default -> Agreed.Act.SETTLE;
         };
     return new DecisionCommand.Agree(
-        target.review(), target.step(), otherAct, to, until, reason, answers);
+        target.review(), target.step(), agreedAct, to, until, reason, answers);
   }
 
   /** Explains how the body agrees, and lists which members have agreed to what so far. */

@@ -38,7 +38,8 @@ public record NoticePanel(
               ? NO_LINK
               : Link.to("Check the emails that were not sent", mail));
     }
-    List<String> before = notice.told().map(NoticePanel::describeEarlierMail).stream().toList();
+    List<String> before =
+        notice.alreadyNotified().map(NoticePanel::describeEarlierMail).stream().toList();
     if (notice.canBeSent()) {
       String message =
           "The email says “"

@@ -61,7 +61,7 @@ public final class Control<T> {
         name,
         data -> {
           DateInput date = DateInput.read(name, data);
-          return new Reading<>(date.when(), date.errors().map(error -> label + " " + error));
+          return new Reading<>(date.when(), date.error().map(error -> label + " " + error));
         });
   }
 
@@ -101,7 +101,7 @@ public final class Control<T> {
         name,
         data -> {
           ParsedField parsed = ParsedField.of(name, field, data);
-          return new Reading<>(parsed.value(), parsed.errors());
+          return new Reading<>(parsed.value(), parsed.error());
         });
   }
 

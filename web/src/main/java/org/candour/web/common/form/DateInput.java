@@ -18,9 +18,9 @@ import org.candour.domain.time.TimeOfDayParser;
  * time.
  *
  * @param when the parsed value; empty if all fields are blank or the input is invalid
- * @param errors the error text, worded to follow the field's name
+ * @param error the error text, worded to follow the field's name
  */
-public record DateInput(Optional<EventTime> when, Optional<String> errors) {
+public record DateInput(Optional<EventTime> when, Optional<String> error) {
   private static final Pattern DAY = Pattern.compile("(\\d{1,2})(st|nd|rd|th)?");
   private static final Pattern SHORT_YEAR = Pattern.compile("\\d{2}");
   private static final int YEAR_DIGITS = 4;

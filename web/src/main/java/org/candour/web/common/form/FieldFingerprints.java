@@ -59,7 +59,7 @@ public record FieldFingerprints(Map<String, String> marks) {
 
   /** Whether the submitted value equals the displayed one, including when both are blank. */
   boolean matches(String field, ParsedField parsed) {
-    return parsed.errors().isEmpty() && fingerprint(parsed).equals(of(field));
+    return parsed.error().isEmpty() && fingerprint(parsed).equals(of(field));
   }
 
   /** Whether the field has the same fingerprint in both sets. */

@@ -27,7 +27,7 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> errors) {
       String name = prefix + field.id();
       ParsedField parsed = ParsedField.of(name, field, formData);
       parsed.value().ifPresent(v -> values.put(field.id(), v));
-      parsed.errors().ifPresent(w -> errors.add(FieldError.input(name, w)));
+      parsed.error().ifPresent(w -> errors.add(FieldError.input(name, w)));
       parsed.value().flatMap(field::validate).ifPresent(put(errors, name));
     }
     return new FormAnswers(values, errors);

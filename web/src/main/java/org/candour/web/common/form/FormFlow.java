@@ -91,7 +91,7 @@ public final class FormFlow {
     return this;
   }
 
-  /** The same, and refuses a submission that has no tag. */
+  /** Like {@link #version(String)}, but also refuses a submission that has no tag. */
   public FormFlow requiredVersion(String tag) {
     versionRequired = true;
     return version(tag);
@@ -112,7 +112,10 @@ public final class FormFlow {
     return preview(Outcome.Done::new, (data, same) -> checkPage.apply(data));
   }
 
-  /** The same with a forecast of the command's effect, which may itself be refused. */
+  /**
+   * Shows valid answers for checking, with a forecast of the command's effect, which may itself be
+   * refused.
+   */
   public <T> FormFlow preview(
       Function<FormData, Outcome<T>> forecast, BiFunction<FormData, T, FormPage> checkPage) {
     preview =

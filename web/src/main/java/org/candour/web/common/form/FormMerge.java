@@ -76,7 +76,7 @@ public record FormMerge(
     String yours =
         parse(field)
             .value()
-            .map(otherValue -> " You entered “" + field.displayText(otherValue) + "”.")
+            .map(entered -> " You entered “" + field.displayText(entered) + "”.")
             .orElse("");
     return editor.apply(field)
         + " changed “"

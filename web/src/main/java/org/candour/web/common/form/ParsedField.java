@@ -10,9 +10,9 @@ import org.candour.domain.form.FieldKind;
  * The result of parsing one form field.
  *
  * @param value the value; empty if the field was left blank
- * @param errors the error message if the input was invalid
+ * @param error the error message if the input was invalid
  */
-public record ParsedField(Optional<Value> value, Optional<String> errors) {
+public record ParsedField(Optional<Value> value, Optional<String> error) {
   /** The form value for "not known". */
   public static final String NOT_KNOWN = "not-known";
 
@@ -26,39 +26,39 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
     return new ParsedField(Optional.empty(), Optional.empty());
   }
 
-  static ParsedField errors(String message) {
+  static ParsedField error(String message) {
     return new ParsedField(Optional.empty(), Optional.of(message));
   }
 
   /** Parses the field that has the given name in the form. */
   public static ParsedField of(String name, Field field, FormData formData) {
-    ParsedField plain = parseValue(name, field, formData);
+    ParsedField answer = parseValue(name, field, formData);
     boolean unknown =
-        formData.is(name + "-unknown", "yes") && !plain.equals(of(new Value.NotKnown()));
+        formData.is(name + "-unknown", "yes") && !answer.equals(of(new Value.NotKnown()));
     boolean none = field.none().isPresent() && formData.is(name + "-none", "yes");
     if (unknown && none) {
       return conflict(field, "“" + field.none().orElse("") + "” is chosen", NOT_KNOWN_LABEL);
     }
     if (unknown) {
-      return plain.equals(empty())
+      return answer.equals(empty())
           ? of(new Value.NotKnown())
           : conflict(field, "is answered", NOT_KNOWN_LABEL);
     }
-    return none ? none(plain, field) : plain;
+    return none ? none(answer, field) : answer;
   }
 
-  private static ParsedField none(ParsedField plain, Field field) {
-    return plain.equals(empty())
+  private static ParsedField none(ParsedField answer, Field field) {
+    return answer.equals(empty())
         ? of(new Value.Nil())
         : conflict(field, "is answered", field.none().orElse(""));
   }
 
   /** Reports two conflicting answers to one question, which only the user can resolve. */
   private static ParsedField conflict(Field field, String firstAnswer, String other) {
-    String which =
+    String prefix =
         firstAnswer.startsWith("“") ? "For “" + field.label() + "” " : "“" + field.label() + "” ";
-    return errors(
-        which + firstAnswer + ", and “" + other + "” is also selected. Remove one of them");
+    return error(
+        prefix + firstAnswer + ", and “" + other + "” is also selected. Remove one of them");
   }
 
   private static ParsedField parseValue(String name, Field field, FormData formData) {
@@ -76,14 +76,14 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
     if (parts.year().isEmpty() || (parts.month().isEmpty() && !parts.day().isEmpty())) {
       return (parts.day() + parts.month() + parts.year()).isEmpty()
           ? empty()
-          : errors("“" + field.label() + "” must have a year, and a month if it has a day");
+          : error("“" + field.label() + "” must have a year, and a month if it has a day");
     }
-    boolean whole = !parts.day().isEmpty();
+    boolean hasDay = !parts.day().isEmpty();
     String month = parts.month().isEmpty() ? "1" : parts.month();
-    DateInput dated = DateInput.of(whole ? parts.day() : "1", month, parts.year(), "");
-    return whole || dated.when().isEmpty()
-        ? moment(field, dated)
-        : of(partialDate(dated.when().get().day(), !parts.month().isEmpty()));
+    DateInput dateInput = DateInput.of(hasDay ? parts.day() : "1", month, parts.year(), "");
+    return hasDay || dateInput.when().isEmpty()
+        ? moment(field, dateInput)
+        : of(partialDate(dateInput.when().get().day(), !parts.month().isEmpty()));
   }
 
   private static Value partialDate(LocalDate first, boolean month) {
@@ -91,10 +91,10 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
         first.getYear(), month ? Optional.of(first.getMonthValue()) : Optional.empty());
   }
 
-  private static ParsedField moment(Field field, DateInput dated) {
-    return dated.errors().isPresent()
-        ? errors("“" + field.label() + "” " + dated.errors().get())
-        : dated.when().map(w -> of(new Value.Moment(w))).orElse(empty());
+  private static ParsedField moment(Field field, DateInput dateInput) {
+    return dateInput.error().isPresent()
+        ? error("“" + field.label() + "” " + dateInput.error().get())
+        : dateInput.when().map(w -> of(new Value.Moment(w))).orElse(empty());
   }
 
   private static ParsedField text(Field field, String text) {
@@ -108,7 +108,7 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
         .kind()
         .read(text)
         .map(ParsedField::of)
-        .orElseGet(() -> errors(formatMessage(field)));
+        .orElseGet(() -> error(formatMessage(field)));
   }
 
   /** Whether "not known" is one of the buttons and no framework option has the same id. */

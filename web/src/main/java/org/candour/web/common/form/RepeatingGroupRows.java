@@ -51,7 +51,7 @@ final class RepeatingGroupRows {
       for (GroupSubfield part : field.parts()) {
         ParsedField parsed =
             ParsedField.of(prefix(group, number) + part.field().id(), part.field(), formData);
-        if (parsed.errors().isPresent()) {
+        if (parsed.error().isPresent()) {
           return parsed;
         }
         parsed.value().ifPresent(value -> row.put(part.field().id(), value));
@@ -87,7 +87,7 @@ final class RepeatingGroupRows {
     return field.parts().stream()
         .map(GroupSubfield::field)
         .map(part -> ParsedField.of(name + part.id(), part, formData))
-        .anyMatch(parsed -> parsed.value().isPresent() || parsed.errors().isPresent());
+        .anyMatch(parsed -> parsed.value().isPresent() || parsed.error().isPresent());
   }
 
   private static Question question(String name, GroupSubfield part, FormData formData) {

@@ -2,7 +2,6 @@ package org.candour.web.common.imports;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.common.imports.ImportColumn;
@@ -53,7 +52,7 @@ public record ImportPage(Wording wording, List<Preview> previews) {
       RowReport guesses) {
 
     public String count(int rows) {
-      return String.format(Locale.UK, "%,d %s", rows, Plural.choose(rows, "row", "rows"));
+      return Plural.groupedCount(rows, "row");
     }
 
     public List<List<String>> firstRows() {

@@ -164,10 +164,11 @@ record RefilledForm(String page, boolean placed, List<String> left) {
               .matcher(options)
               .replaceAll(
                   m -> {
-                    Map<String, String> has = attributes(m.group(1));
-                    boolean picked = savedValues(name).contains(has.getOrDefault("value", ""));
+                    Map<String, String> optionAttributes = attributes(m.group(1));
+                    boolean picked =
+                        savedValues(name).contains(optionAttributes.getOrDefault("value", ""));
                     return Matcher.quoteReplacement(
-                        "<option" + ticked(has, "selected", picked) + ">");
+                        "<option" + ticked(optionAttributes, "selected", picked) + ">");
                   });
       return "<select" + attributes + ">" + chosen + "</select>";
     }
@@ -193,19 +194,19 @@ record RefilledForm(String page, boolean placed, List<String> left) {
     return all;
   }
 
-  private static String ticked(Map<String, String> has, String attribute, boolean on) {
-    has.remove(attribute);
-    return on ? with(has, attribute, "") : formatAttributes(has);
+  private static String ticked(Map<String, String> attributes, String attribute, boolean on) {
+    attributes.remove(attribute);
+    return on ? with(attributes, attribute, "") : formatAttributes(attributes);
   }
 
-  private static String with(Map<String, String> has, String attribute, String value) {
-    has.put(attribute, value);
-    return formatAttributes(has);
+  private static String with(Map<String, String> attributes, String attribute, String value) {
+    attributes.put(attribute, value);
+    return formatAttributes(attributes);
   }
 
-  private static String formatAttributes(Map<String, String> has) {
+  private static String formatAttributes(Map<String, String> attributes) {
     StringBuilder out = new StringBuilder();
-    has.forEach(
+    attributes.forEach(
         (name, value) ->
             out.append(' ')
                 .append(name)

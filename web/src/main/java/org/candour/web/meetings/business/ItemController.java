@@ -133,11 +133,12 @@ public class ItemController extends AbstractController {
   }
 
   private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
-    ProgressFilter which =
+    ProgressFilter progress =
         shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
     return new ItemPage.Monitored(
-        which.label() + " actions",
-        actionService.listAll(view.caller().user(), new ActionSearchCriteria("", "", which, "")));
+        progress.label() + " actions",
+        actionService.listAll(
+            view.caller().user(), new ActionSearchCriteria("", "", progress, "")));
   }
 
   @GET
@@ -163,7 +164,7 @@ public class ItemController extends AbstractController {
 
   private FormPage changePage(BusinessView view) {
     BusinessView.Item item = item(view);
-    require(view.mayChange(item));
+    require(view.canChange(item));
     String title = "Change the item";
     return new FormPage(
         "meetings/business/form.vm",

@@ -59,9 +59,9 @@ public record SavedFormsPage(List<SavedFormRow> forms, String to) {
   }
 
   private static String resumeUrl(SavedForm form) {
-    List<String> which = form.address().endsWith(TEXTS) ? WHICH_TEXT : CHOICES;
+    List<String> fieldNames = form.address().endsWith(TEXTS) ? WHICH_TEXT : CHOICES;
     Stream<String> choices =
-        which.stream()
+        fieldNames.stream()
             .flatMap(
                 name ->
                     Optional.ofNullable(form.fields().get(name)).stream()

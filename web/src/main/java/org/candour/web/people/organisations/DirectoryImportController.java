@@ -11,7 +11,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Locale;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
@@ -64,10 +63,7 @@ public class DirectoryImportController extends AbstractController {
     int rows = result.preview().taken().size();
     return PageResponses.show(
         "organisations/imported.vm",
-        page(caller)
-            .withBanner(
-                String.format(
-                    Locale.UK, "%,d %s imported.", rows, Plural.choose(rows, "row", "rows"))),
+        page(caller).withBanner(Plural.groupedCount(rows, "row") + " imported."),
         new ImportedPage(
             result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
             OrganisationsController.url(caller)));

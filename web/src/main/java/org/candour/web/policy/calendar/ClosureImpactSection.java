@@ -105,18 +105,18 @@ public record ClosureImpactSection(
   }
 
   private static void addUnmovedGroup(List<Group> groups, ClosureImpact impact, Caller caller) {
-    List<ClosureImpact.Moved> moveds = impact.stay();
-    if (!moveds.isEmpty()) {
+    List<ClosureImpact.Moved> unchanged = impact.stay();
+    if (!unchanged.isEmpty()) {
       groups.add(
           new Group(
               "stays",
               "Deadlines that will not change",
               "These are not local deadlines, so your non-working days do not affect them.",
-              moveds.stream()
+              unchanged.stream()
                   .limit(MAX_ROWS)
                   .map(moved -> row(moved, caller).staying(isLaw(moved)))
                   .toList(),
-              Math.max(0, moveds.size() - MAX_ROWS)));
+              Math.max(0, unchanged.size() - MAX_ROWS)));
     }
   }
 
@@ -131,21 +131,21 @@ public record ClosureImpactSection(
       String id,
       String title,
       String message,
-      Predicate<ClosureImpact.Moved> which,
+      Predicate<ClosureImpact.Moved> filter,
       Change... changes) {
-    List<ClosureImpact.Moved> moveds =
+    List<ClosureImpact.Moved> matching =
         impact.moved().stream()
-            .filter(which)
+            .filter(filter)
             .filter(moved -> List.of(changes).contains(moved.date().change()))
             .toList();
-    if (!moveds.isEmpty()) {
+    if (!matching.isEmpty()) {
       groups.add(
           new Group(
               id,
               title,
               message,
-              moveds.stream().limit(MAX_ROWS).map(moved -> row(moved, caller)).toList(),
-              Math.max(0, moveds.size() - MAX_ROWS)));
+              matching.stream().limit(MAX_ROWS).map(moved -> row(moved, caller)).toList(),
+              Math.max(0, matching.size() - MAX_ROWS)));
     }
   }
 
@@ -157,7 +157,8 @@ public record ClosureImpactSection(
     return Plural.count(dates, "deadline will change, in ", "deadlines will change, in ")
         + impact.affectedCases()
         + " of "
-        + Plural.count(impact.cases(), "live case.", "live cases.");
+        + Plural.count(impact.cases(), "live case")
+        + ".";
   }
 
   private static Row row(ClosureImpact.Moved moved, Caller caller) {

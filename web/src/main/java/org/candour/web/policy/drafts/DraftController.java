@@ -90,7 +90,7 @@ public class DraftController extends AbstractController {
   }
 
   private Response respond(Caller caller, FormData data, DraftView draft) {
-    if (!draft.clashes().isEmpty()) {
+    if (!draft.conflicts().isEmpty()) {
       return flow(caller, "", MergeConflictView.all(draft, updateTargetText(caller)))
           .conflict(data, List.of());
     }
@@ -173,7 +173,7 @@ public class DraftController extends AbstractController {
   }
 
   private FormPage page(Caller caller, String banner, List<MergeConflictView> conflicts) {
-    require(draftService.maySeeDrafts(user()));
+    require(draftService.canSeeDrafts(user()));
     return new FormPage(
         "policy/drafts/draft.vm",
         PolicyUrls.page(caller, "Draft of your policy").withBanner(banner),

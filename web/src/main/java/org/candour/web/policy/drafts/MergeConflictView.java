@@ -23,16 +23,16 @@ public record MergeConflictView(String part, String newest, String mine) {
    * @param newest the text with the other user's changes; the draft holds what would be saved
    */
   static List<MergeConflictView> all(DraftView draft, String newest) {
-    return between(draft.clashes(), newest, draft.policy().text());
+    return between(draft.conflicts(), newest, draft.policy().text());
   }
 
-  /** The same for any two texts. */
+  /** Like {@link #all}, for any two texts. */
   static List<MergeConflictView> between(
-      List<PolicyTextService.MergeConflict> clashes, String newest, String other) {
+      List<PolicyTextService.MergeConflict> conflicts, String newest, String other) {
     Optional<EditablePolicy> text = EditablePolicy.of(other);
     Optional<PlainPolicy> plainPolicy = ParsedDraft.policy(newest);
     Optional<PlainPolicy> policy = ParsedDraft.policy(other);
-    return clashes.stream()
+    return conflicts.stream()
         .map(
             mergeConflict ->
                 mergeConflict.path().isEmpty() || text.isEmpty()
@@ -50,7 +50,7 @@ public record MergeConflictView(String part, String newest, String mine) {
    */
   static List<MergeConflictView> revertedBy(PolicyImportResult file, DraftView draft) {
     return file.undoes().isEmpty()
-        ? all(draft.withConflicts(file.policy(), file.clashes()), draft.policy().text())
+        ? all(draft.withConflicts(file.policy(), file.conflicts()), draft.policy().text())
         : file.undoes().stream()
             .map(
                 changedSentence ->

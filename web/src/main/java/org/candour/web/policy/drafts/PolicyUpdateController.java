@@ -26,7 +26,7 @@ public class PolicyUpdateController extends AbstractController {
   @RateLimited(RateLimit.POLICY)
   public Response show() {
     Caller caller = caller();
-    require(draftService.maySeeDrafts(user()));
+    require(draftService.canSeeDrafts(user()));
     boolean draftOpen = draftService.open(caller.user()).isPresent();
     return PageResponses.show(
         "policy/drafts/update.vm",

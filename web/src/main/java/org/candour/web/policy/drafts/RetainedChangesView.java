@@ -15,12 +15,12 @@ public record RetainedChangesView(
   static List<RetainedChangesView> all(List<InheritedChanges> inheritedChanges) {
     return inheritedChanges.stream()
         .map(
-            otherInheritedChanges ->
+            inherited ->
                 new RetainedChangesView(
-                    otherInheritedChanges.of(),
-                    otherInheritedChanges.version(),
-                    LondonTime.format(otherInheritedChanges.from()),
-                    SentenceChangeView.all(otherInheritedChanges.changes())))
+                    inherited.of(),
+                    inherited.version(),
+                    LondonTime.format(inherited.from()),
+                    SentenceChangeView.all(inherited.changes())))
         .toList();
   }
 }

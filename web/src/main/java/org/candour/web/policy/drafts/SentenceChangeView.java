@@ -3,7 +3,7 @@ package org.candour.web.policy.drafts;
 import java.util.List;
 import org.candour.application.common.store.policy.ChangedSentence;
 
-/** A sentence before and after a change, as {@code changedSentences} shows it. */
+/** A sentence before and after a change, as the {@code changedSentences} macro shows it. */
 public record SentenceChangeView(String title, String topic, List<String> was, List<String> is) {
   static SentenceChangeView of(ChangedSentence changedSentence) {
     return new SentenceChangeView(

@@ -24,7 +24,7 @@ public class SetAsideDraftsController extends AbstractController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    require(draftService.maySeeDrafts(user()));
+    require(draftService.canSeeDrafts(user()));
     return PageResponses.show(
         200,
         "policy/drafts/aside.vm",

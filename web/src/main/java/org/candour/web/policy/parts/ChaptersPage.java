@@ -15,21 +15,21 @@ import org.candour.web.common.Link;
 /**
  * View model of the draft's chapters and any search results.
  *
- * @param wanted the search text; empty if there is no search
+ * @param query the search text; empty if there is no search
  * @param unreadable whether the draft cannot be parsed and can only be fixed as text
  */
 public record ChaptersPage(
     String action,
     String draft,
-    String wanted,
+    String query,
     boolean unreadable,
     List<ChapterLine> chapters,
     List<SearchGroup> found,
-    String another,
-    String names,
+    String addReviewUrl,
+    String listsUrl,
     List<Link> pathways,
     List<Link> tables,
-    List<Link> adds) {
+    List<Link> addLinks) {
   /** A chapter with its counts of changes and errors. */
   public record ChapterLine(String title, String href, String notes) {}
 
@@ -44,16 +44,16 @@ public record ChaptersPage(
    */
   public record SearchGroup(String title, String within, String href, List<SearchHit> hits) {}
 
-  static ChaptersPage of(OpenDraft draft, String wanted) {
+  static ChaptersPage of(OpenDraft draft, String query) {
     List<PolicyChapter> chapters =
         draft.read().policy().map(policy -> policy.chapters()).orElse(List.of());
     return new ChaptersPage(
         draft.chaptersUrl(),
         draft.url(),
-        wanted,
+        query,
         draft.read().text().isEmpty() || draft.read().policy().isEmpty(),
         chapters.stream().map(chapter -> line(draft, chapter)).toList(),
-        wanted.isEmpty() ? List.of() : found(draft, chapters, wanted),
+        query.isEmpty() ? List.of() : found(draft, chapters, query),
         draft.url() + "/another-review",
         draft.sectionUrl("", ""),
         draft.read().lenientFramework().stream()
@@ -76,7 +76,7 @@ public record ChaptersPage(
     List<String> ids = ids(chapter);
     long changed =
         draft.changes().stream()
-            .filter(otherChanged -> otherChanged.chapters().stream().anyMatch(ids::contains))
+            .filter(change -> change.chapters().stream().anyMatch(ids::contains))
             .count();
     long errors =
         draft.frameworkErrors().stream()
@@ -89,8 +89,8 @@ public record ChaptersPage(
         chapter.title(), draft.chaptersUrl() + "/" + chapter.id(), String.join(", ", notes));
   }
 
-  private static Optional<String> countPhrase(long count, String singular, String several) {
-    return count == 0 ? Optional.empty() : Optional.of(Plural.count(count, singular, several));
+  private static Optional<String> countPhrase(long count, String singular, String plural) {
+    return count == 0 ? Optional.empty() : Optional.of(Plural.count(count, singular, plural));
   }
 
   private static List<String> ids(PolicyChapter chapter) {
@@ -100,9 +100,9 @@ public record ChaptersPage(
   }
 
   private static List<SearchGroup> found(
-      OpenDraft draft, List<PolicyChapter> chapters, String wanted) {
+      OpenDraft draft, List<PolicyChapter> chapters, String query) {
     List<SearchGroup> found = new ArrayList<>();
-    chapters.forEach(chapter -> search(draft, chapter, "", wanted, found));
+    chapters.forEach(chapter -> search(draft, chapter, "", query, found));
     found.sort(Comparator.comparing(group -> !group.hits().isEmpty()));
     return found;
   }
@@ -111,14 +111,14 @@ public record ChaptersPage(
       OpenDraft draft,
       PolicyChapter chapter,
       String within,
-      String wanted,
+      String query,
       List<SearchGroup> found) {
-    boolean named = ChapterPage.containsAllWords(chapter.shortTitle(), wanted);
-    List<SearchHit> hits = named ? List.of() : hits(draft, chapter, wanted);
-    if (named || !hits.isEmpty()) {
+    boolean titleMatches = ChapterPage.containsAllWords(chapter.shortTitle(), query);
+    List<SearchHit> hits = titleMatches ? List.of() : hits(draft, chapter, query);
+    if (titleMatches || !hits.isEmpty()) {
       found.add(new SearchGroup(chapter.title(), within, pageOf(draft, chapter.at()), hits));
     }
-    chapter.chapters().forEach(child -> search(draft, child, chapter.title(), wanted, found));
+    chapter.chapters().forEach(child -> search(draft, child, chapter.title(), query, found));
   }
 
   private static String pageOf(OpenDraft draft, String at) {
@@ -130,22 +130,23 @@ public record ChaptersPage(
         : PolicySectionPageFactory.chapterUrl(draft, at);
   }
 
-  private static List<SearchHit> hits(OpenDraft draft, PolicyChapter chapter, String wanted) {
+  private static List<SearchHit> hits(OpenDraft draft, PolicyChapter chapter, String query) {
     List<SearchHit> hits = new ArrayList<>();
     for (PolicyClause clause : chapter.clauses()) {
       for (PolicyStatement statement : clause.statements()) {
-        String whole = statement.topic() + ": " + String.join(" ", statement.lines().toList());
+        String sentence = statement.topic() + ": " + String.join(" ", statement.lines().toList());
         if (ChapterPage.containsAllWords(
-            chapter.title() + " " + whole + " " + clause.rule().text(), wanted)) {
+            chapter.title() + " " + sentence + " " + clause.rule().text(), query)) {
           hits.add(
-              new SearchHit(whole, draft.sectionUrl(statement.at(), clause.rule().id().value())));
+              new SearchHit(
+                  sentence, draft.sectionUrl(statement.at(), clause.rule().id().value())));
         }
       }
     }
     List<SearchHit> direct =
         hits.stream()
             .filter(
-                hit -> ChapterPage.containsAllWords(chapter.title() + " " + hit.message(), wanted))
+                hit -> ChapterPage.containsAllWords(chapter.title() + " " + hit.message(), query))
             .toList();
     return direct.isEmpty() ? hits : direct;
   }

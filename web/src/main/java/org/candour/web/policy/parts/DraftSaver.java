@@ -149,7 +149,7 @@ public class DraftSaver {
     String newest = text(draft, view.draft().revision()).yaml();
     Optional<PlainPolicy> policy = drafts.read(draft.caller(), newest).policy();
     FormErrorFormatter formatter = FormErrorFormatter.of(newest);
-    return view.clashes().stream()
+    return view.conflicts().stream()
         .map(
             conflict ->
                 lastEditor(draft, view, seen, conflict.path())

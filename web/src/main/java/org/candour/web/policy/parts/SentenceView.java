@@ -68,9 +68,9 @@ public record SentenceView(
   }
 
   private static List<String> errors(
-      OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> defects) {
+      OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> frameworkErrors) {
     List<String> errors = new ArrayList<>();
-    for (FrameworkError error : defects) {
+    for (FrameworkError error : frameworkErrors) {
       if (PolicyPath.of(error.location().path()).isWithin(policyStatement.at())) {
         errors.add(draft.plainChecks().line(error));
       }

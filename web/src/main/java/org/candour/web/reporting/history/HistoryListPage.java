@@ -44,7 +44,10 @@ public record HistoryListPage(
       String learning =
           Arrays.stream(PastItem.Kind.values())
               .filter(kind -> !review.items(kind).isEmpty())
-              .map(kind -> count(review.items(kind).size(), kind.name().toLowerCase(Locale.UK)))
+              .map(
+                  kind ->
+                      Plural.groupedCount(
+                          review.items(kind).size(), kind.name().toLowerCase(Locale.UK)))
               .collect(Collectors.joining(", "));
       return new Row(
           url + Urls.of(review.id()),
@@ -55,10 +58,6 @@ public record HistoryListPage(
           view.summary().decision().map(ReviewSummary.Decision::label).orElse("Not recorded"),
           learning.isEmpty() ? "None imported" : learning);
     }
-  }
-
-  static String count(long number, String noun) {
-    return String.format(Locale.UK, "%,d %s", number, Plural.choose(number, noun, noun + "s"));
   }
 
   /** Returns the URL of the list. */
@@ -89,6 +88,6 @@ public record HistoryListPage(
   }
 
   public String heading() {
-    return count(total, "past review") + (onlyDue ? " due for disposal" : "");
+    return Plural.groupedCount(total, "past review") + (onlyDue ? " due for disposal" : "");
   }
 }

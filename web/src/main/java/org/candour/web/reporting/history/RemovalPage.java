@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.domain.rule.Plural;
 import org.candour.web.common.Urls;
 
 /**
@@ -19,7 +20,7 @@ public record RemovalPage(
   static RemovalPage ofAll(Caller caller, long reviews) {
     String url = HistoryListPage.url(caller);
     String description =
-        HistoryListPage.count(reviews, "past review")
+        Plural.groupedCount(reviews, "past review")
             + ", with all findings, recommendations and actions.";
     return new RemovalPage(
         "Remove all imported history?", description, url + "/removal", url, "", true);

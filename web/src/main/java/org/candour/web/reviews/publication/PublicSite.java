@@ -81,7 +81,10 @@ public record PublicSite(
         : respond.apply(site.get(), release);
   }
 
-  /** The same for an unknown partnership, a page that is off and a release that is not public. */
+  /**
+   * Returns the same page for an unknown partnership, a page that is off and a release that is not
+   * public.
+   */
   Html notFound() {
     return page(
         404,

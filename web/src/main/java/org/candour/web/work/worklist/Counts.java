@@ -19,6 +19,6 @@ final class Counts {
   }
 
   static String of(long count, long cap, String noun) {
-    return capped(count, cap) + " " + noun + Plural.choose(count, "", "s");
+    return capped(count, cap) + " " + Plural.choose(count, noun, noun + "s");
   }
 }

@@ -61,7 +61,7 @@ class DateInputTest {
     @Test
     void as_nothing_when_all_is_empty() {
       DateInput nothing = read("", "", "", "");
-      assertTrue(nothing.when().isEmpty() && nothing.errors().isEmpty());
+      assertTrue(nothing.when().isEmpty() && nothing.error().isEmpty());
     }
   }
 
@@ -69,47 +69,47 @@ class DateInputTest {
   class Is_refused {
     @Test
     void when_there_is_no_such_day() {
-      assertEquals("must be a real date", read("30", "2", "2026", "").errors().orElse(""));
-      assertEquals("must be a real date", read("x", "1", "2026", "").errors().orElse(""));
+      assertEquals("must be a real date", read("30", "2", "2026", "").error().orElse(""));
+      assertEquals("must be a real date", read("x", "1", "2026", "").error().orElse(""));
     }
 
     @Test
     void with_a_suggestion_when_the_year_is_abbreviated() {
       assertEquals(
           "must have a year with 4 numbers, such as 2019",
-          read("14", "1", "19", "").errors().orElse(""));
+          read("14", "1", "19", "").error().orElse(""));
       assertEquals(
           "must have a year with 4 numbers, such as 1985",
-          read("14", "1", "85", "").errors().orElse(""));
+          read("14", "1", "85", "").error().orElse(""));
     }
 
     @Test
     void when_nothing_can_be_counted_from_so_far_ahead() {
       String message = "must be in the years 1900 to 2150";
-      assertEquals(message, read("24", "12", "2999", "").errors().orElse(""));
-      assertEquals(message, read("1", "1", "2151", "9am").errors().orElse(""));
-      assertEquals(message, read("31", "12", "1899", "").errors().orElse(""));
+      assertEquals(message, read("24", "12", "2999", "").error().orElse(""));
+      assertEquals(message, read("1", "1", "2151", "9am").error().orElse(""));
+      assertEquals(message, read("31", "12", "1899", "").error().orElse(""));
       assertEquals("31 December 2150", formatted("31", "12", "2150", ""));
     }
 
     @Test
     void when_a_part_is_missing() {
       assertEquals(
-          "must have a day, a month and a year", read("", "1", "2026", "").errors().orElse(""));
+          "must have a day, a month and a year", read("", "1", "2026", "").error().orElse(""));
     }
 
     @Test
     void when_there_is_no_such_time() {
-      assertTrue(read("14", "1", "2026", "25:00").errors().isPresent());
-      assertTrue(read("14", "1", "2026", "13pm").errors().isPresent());
+      assertTrue(read("14", "1", "2026", "25:00").error().isPresent());
+      assertTrue(read("14", "1", "2026", "13pm").error().isPresent());
       assertEquals(
-          "must say whether it is 2am or 2pm", read("14", "1", "2026", "2").errors().orElse(""));
+          "must say whether it is 2am or 2pm", read("14", "1", "2026", "2").error().orElse(""));
     }
 
     @Test
     void when_the_clock_change_skipped_that_hour() {
       assertTrue(
-          read("29", "3", "2026", "1:30").errors().orElse("").contains("clocks went forward"));
+          read("29", "3", "2026", "1:30").error().orElse("").contains("clocks went forward"));
     }
   }
 }

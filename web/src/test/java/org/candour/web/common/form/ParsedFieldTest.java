@@ -35,7 +35,7 @@ class ParsedFieldTest {
   @ValueSource(strings = {"many", "1.5", "1,000", "+1", "9223372036854775808", "not-known"})
   void rejects_any_other_number(String text) {
     assertEquals(
-        ParsedField.errors("“How many?” must be a whole number"), read(FieldKind.NUMBER, text));
+        ParsedField.error("“How many?” must be a whole number"), read(FieldKind.NUMBER, text));
   }
 
   @Test
@@ -44,7 +44,7 @@ class ParsedFieldTest {
     assertEquals(ParsedField.of(new Value.YesNo(false)), read(FieldKind.YES_NO, "no"));
     assertEquals(ParsedField.of(new Value.NotKnown()), read(FieldKind.YES_NO, "not-known"));
     assertEquals(
-        ParsedField.errors("“How many?” must be yes, no or not known"),
+        ParsedField.error("“How many?” must be yes, no or not known"),
         read(FieldKind.YES_NO, "true"));
   }
 
@@ -80,17 +80,17 @@ class ParsedFieldTest {
   void is_no_date_without_a_year_or_with_a_gap_in_it() {
     String gap = "“Born” must have a year, and a month if it has a day";
     assertEquals(
-        ParsedField.errors(gap), read(FieldKind.DAY, Map.of("it-day", "4", "it-month", "3")));
+        ParsedField.error(gap), read(FieldKind.DAY, Map.of("it-day", "4", "it-month", "3")));
     assertEquals(
-        ParsedField.errors(gap), read(FieldKind.DAY, Map.of("it-day", "4", "it-year", "2019")));
+        ParsedField.error(gap), read(FieldKind.DAY, Map.of("it-day", "4", "it-year", "2019")));
     assertEquals(
-        ParsedField.errors("“Born” must have a year with 4 numbers, such as 2019"),
+        ParsedField.error("“Born” must have a year with 4 numbers, such as 2019"),
         read(FieldKind.DAY, Map.of("it-year", "19")));
     assertEquals(
-        ParsedField.errors("“Born” must be a real date"),
+        ParsedField.error("“Born” must be a real date"),
         read(FieldKind.DAY, Map.of("it-month", "13", "it-year", "2019")));
     assertEquals(
-        ParsedField.errors("“Born” must have a day, a month and a year"),
+        ParsedField.error("“Born” must have a day, a month and a year"),
         read(FieldKind.MOMENT, Map.of("it-year", "2019")));
   }
 
@@ -98,9 +98,9 @@ class ParsedFieldTest {
   void is_asked_for_again_if_both_given_and_marked_unknown() {
     String which = "“Born” is answered, and “Not known” is also selected. Remove one of them";
     assertEquals(
-        ParsedField.errors(which), read(FieldKind.TEXT, Map.of("it", "Zoe", "it-unknown", "yes")));
+        ParsedField.error(which), read(FieldKind.TEXT, Map.of("it", "Zoe", "it-unknown", "yes")));
     assertEquals(
-        ParsedField.errors(which), read(FieldKind.DAY, Map.of("it-day", "4", "it-unknown", "yes")));
+        ParsedField.error(which), read(FieldKind.DAY, Map.of("it-day", "4", "it-unknown", "yes")));
     assertEquals(
         ParsedField.of(new Value.NotKnown()), read(FieldKind.TEXT, Map.of("it-unknown", "yes")));
   }

@@ -76,14 +76,14 @@ class RepeatingGroupRowsTest {
       assertEquals(
           Optional.of(
               "“Who lives there?” is answered, and “Nobody” is also selected. Remove one of them"),
-          read(formData("-none", "yes", "-1-name", "Ann")).errors());
+          read(formData("-none", "yes", "-1-name", "Ann")).error());
     }
 
     @Test
     void as_invalid_when_it_has_a_malformed_date() {
       ParsedField read =
           read(formData("-1-name", "Ann", "-1-born-day", "31", "-1-born-month", "2"));
-      assertTrue(read.errors().orElse("").startsWith("“Date of birth”"), read::toString);
+      assertTrue(read.error().orElse("").startsWith("“Date of birth”"), read::toString);
     }
 
     @Test

@@ -13,7 +13,7 @@ public interface HistoryRepository {
   /** Returns every review, latest received first. */
   List<PastReview> all(PartnershipId partnership);
 
-  /** The same without titles, wording, notes or sources, for counting. */
+  /** Like {@link #all}, but without titles, wording, notes or sources, for counting. */
   List<PastReview> withoutText(PartnershipId partnership);
 
   /** Returns those received between two days, inclusive, without text. */

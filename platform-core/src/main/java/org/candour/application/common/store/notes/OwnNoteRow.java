@@ -27,7 +27,7 @@ public record OwnNoteRow(
     this(subject, person, about, at, content, Optional.empty(), false);
   }
 
-  /** The same note with another text. */
+  /** Returns a copy with another text. */
   public OwnNoteRow withContent(ByteString text) {
     return new OwnNoteRow(subject, person, about, at, text, by, done);
   }

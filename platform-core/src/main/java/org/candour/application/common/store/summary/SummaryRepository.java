@@ -19,7 +19,7 @@ public interface SummaryRepository {
   /** Returns the valid summaries by case id, without checking access. */
   Map<String, CaseSummary> current(PartnershipId partnership);
 
-  /** The same, leaving out cases that last changed well before a day. */
+  /** Like {@link #current}, but leaves out cases that last changed well before the day. */
   Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day);
 
   /** Returns up to {@code maximum} cases after this id that have no valid summary, in id order. */
