@@ -1,5 +1,6 @@
 package org.candour.config.prose;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -321,5 +322,17 @@ class PlainPolicyTest {
 
         """,
         stray);
+  }
+
+  @Test
+  void keeps_the_additional_rules_of_the_last_section_with_it() {
+    PolicyChapter learning =
+        chapters(of("kent").chapters().stream())
+            .filter(chapter -> chapter.id().equals("learning"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(learning.clauses().get(0).additionalRules())
+        .extracting(rule -> rule.id().value())
+        .contains("KE-O-05");
   }
 }

@@ -78,6 +78,7 @@ public class TemplateRenderer {
     set.setProperty("runtime.strict_mode.enable", "true");
     set.setProperty("runtime.strict_math", "true");
     set.setProperty("velocimacro.arguments.strict", "true");
+    set.setProperty("velocimacro.max_depth", "60"); // the policy editor nests its controls
     set.setProperty("velocimacro.inline.allow", "false");
     set.setProperty(
         "velocimacro.library.path",
