@@ -351,15 +351,25 @@ class PeriodReportTest {
     done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
     casework.erasureCleanup().run(MK.partnership());
     assertThat(page(view(MK, key))).doesNotContain(Redactor.MARKER);
+    assertThat(
+            casework
+                .history()
+                .previewRemoval(MK, Optional.of(removed), Optional.empty())
+                .orElseThrow())
+        .extracting(copy -> copy.label().replaceFirst(".*: ", ""))
+        .containsExactly("Quotation in the report", "Stored PDF of the report");
 
     done(
         casework
             .history()
             .remove(
                 MK, new HistoryCommand.RemoveHistory(removed, Optional.empty(), "Expired."), NOW));
-    casework.erasureCleanup().run(MK.partnership());
 
     assertThat(page(view(MK, key))).contains(Redactor.MARKER, "Concerns were not shared.");
+    AttachmentTarget report = new AttachmentTarget.InCase(view(MK, key).reference().orElseThrow());
+    assertThat(fixture.attachments.list(MK, report).orElseThrow().files())
+        .isNotEmpty()
+        .noneMatch(file -> file.state() == FileView.State.OPENS);
   }
 
   @Test

@@ -39,6 +39,9 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureScope;
@@ -259,6 +262,8 @@ class SharedTextTest {
 
     CaseView after = done(casework.cases().execute(UNIT, reference, erase, NOW));
 
+    assertThat(after.formatter().of(after.history().get(after.history().size() - 1)).by())
+        .isEqualTo("Candour, automatically");
     assertThat(after.assessment().plan().actions().get(0).description().displayText())
         .isEqualTo("Visit " + Redactor.MARKER + " with Joanne Tranter.");
     assertThat(sharedFindings())
@@ -278,6 +283,69 @@ class SharedTextTest {
           .noneMatch(text -> text.contains("Lucan"));
     }
     assertThat(casework.overview().view(UNIT, reference).orElseThrow().intact()).isTrue();
+  }
+
+  @Test
+  void imported_history_loses_an_erased_name() {
+    String reference = refer("Ines Marlowe");
+    String text = "Ask about Ines Marlowe.";
+    PastItem finding =
+        new PastItem(
+            "F",
+            PastItem.Kind.FINDING,
+            "1",
+            "",
+            text,
+            List.of(),
+            false,
+            PastItem.Progress.NONE,
+            "",
+            "");
+    LocalDate received = LocalDate.of(2020, 5, 6);
+    PastReview.Dates dates =
+        new PastReview.Dates(
+            received,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    PastReview past =
+        new PastReview(
+            "P",
+            "OLD-1",
+            "child-rapid-review",
+            text,
+            "",
+            dates,
+            List.of(),
+            "",
+            "",
+            received,
+            List.of(finding));
+    fixture
+        .installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              tx.repository(HistoryRepository.class).save(UNIT.partnership(), List.of(past));
+              return true;
+            });
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
+    assertThat(
+            casework
+                .erasure()
+                .preview(UNIT, new ErasureScope.Case(reference), erase)
+                .orElseThrow()
+                .copies())
+        .containsExactly(new Copy("Past review " + past.reference(), Copy.Fate.REDACTED));
+
+    done(casework.cases().execute(UNIT, reference, erase, NOW));
+
+    assertThat(casework.history().view(UNIT, past.id()).orElseThrow().review())
+        .isEqualTo(past.reworded(earlier -> "Ask about " + Redactor.MARKER + "."));
   }
 
   @Test

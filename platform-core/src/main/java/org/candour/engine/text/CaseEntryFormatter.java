@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -49,16 +50,25 @@ public record CaseEntryFormatter(
   public FormattedEntry of(JournalEntry entry) {
     EntryMetadata metadata = entry.metadata();
     EntryText text = text(entry);
-    String capacity = metadata.by().capacity();
-    String name = people.apply(metadata.by().person());
-    String nameAndCapacity = capacity.isEmpty() ? name : name + ", " + capacity;
     return new FormattedEntry(
         entry,
         text.title(),
         text.sentences(),
-        name.equalsIgnoreCase(capacity) ? capacity : nameAndCapacity,
+        author(metadata.by()),
         answers(entry),
         new CorrectedEntry(entry, history).describeCorrections(framework));
+  }
+
+  /** No operator writes in a case: the service does, such as when it redacts an erased name. */
+  private String author(Actor by) {
+    if (by.equals(Actor.SERVICE)) {
+      return "Candour, automatically";
+    }
+    String name = people.apply(by.person());
+    if (name.equalsIgnoreCase(by.capacity())) {
+      return by.capacity();
+    }
+    return by.capacity().isEmpty() ? name : name + ", " + by.capacity();
   }
 
   private CaseNames names(Optional<Framework> entryFramework) {

@@ -11,12 +11,10 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.admin.SandboxRepository;
 import org.candour.application.common.store.admin.SandboxRow;
 import org.candour.application.common.store.erasure.ErasureRepository;
-import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.application.records.copies.ReportQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -24,9 +22,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.RetentionEvent;
-import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.RetentionRules;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
@@ -101,7 +97,10 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   }
 
   private void eraseQuotationsInReports(PartnershipId partnership) {
-    for (String id : runner.found(partnership, (data, tx, now) -> reports(partnership, data, tx))) {
+    for (CaseRow report :
+        runner.found(
+            partnership, (data, tx, now) -> ReportQuotations.reports(partnership, tx, data))) {
+      String id = report.id();
       runner.found(
           partnership,
           (data, tx, now) -> {
@@ -116,18 +115,6 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
                     .erase(id, quotations, ORIGINAL_ERASED);
           });
     }
-  }
-
-  private static List<String> reports(
-      PartnershipId partnership, PartnershipData data, Store.Tx tx) {
-    return data.history().versions().stream()
-        .flatMap(version -> version.matterTypes().stream())
-        .filter(type -> PeriodReportTemplate.of(type).isPresent())
-        .map(ReviewType::id)
-        .distinct()
-        .flatMap(type -> tx.repository(MatterRepository.class).ofType(partnership, type).stream())
-        .map(CaseRow::id)
-        .toList();
   }
 
   /** No case can have been erased where no version of the policy ever set a retention period. */

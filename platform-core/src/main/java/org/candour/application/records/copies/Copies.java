@@ -14,6 +14,8 @@ import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttachedFile;
@@ -30,8 +32,8 @@ import org.candour.engine.retention.RetentionStatus;
 
 /**
  * The copies of what is about to be erased from a case or matter: in the record itself, in matters
- * and their reports and surveys, and in meetings. The preview lists them and the erasure applies
- * the same plan, so the two cannot disagree.
+ * and their reports and surveys, in meetings and in imported history. The preview lists them and
+ * the erasure applies the same plan, so the two cannot disagree.
  */
 public final class Copies {
   private final RequestContext request;
@@ -41,6 +43,7 @@ public final class Copies {
   private final Set<String> lostTexts;
   private final Map<String, JournalCopies> journals = new LinkedHashMap<>();
   private final List<SurveyComment> comments = new ArrayList<>();
+  private final List<PastReview> pastReviews = new ArrayList<>();
   private final List<Copy> listed = new ArrayList<>();
 
   /** Plans the erasure of the copies. The journal must still hold the values. */
@@ -89,6 +92,9 @@ public final class Copies {
                 .flatMap(version -> version.bodies().keySet().stream()))
         .distinct()
         .forEach(this::addBody);
+    if (words.hasDetails()) {
+      history().all(request.partnership()).forEach(this::addPastReview);
+    }
   }
 
   private Value inOwnRecord(JournalEvent event, Erasure answer, Value value) {
@@ -135,7 +141,7 @@ public final class Copies {
             matter.reference(),
             Set.of(),
             (event, answer, value) ->
-                ReportQuotations.quotes(value, row.id(), lostTexts)
+                ReportQuotations.quotes(value, Map.of(row.id(), lostTexts))
                     ? new Value.Erased()
                     : redact(event, value, false)));
     boolean held = RetentionStatus.hold(journal).isPresent();
@@ -150,6 +156,19 @@ public final class Copies {
         }
       }
     }
+  }
+
+  /** Like another case, it keeps its notes, but not the name in text that a report could quote. */
+  private void addPastReview(PastReview review) {
+    PastReview redacted = review.reworded(words::inOtherText);
+    if (!redacted.equals(review)) {
+      pastReviews.add(redacted);
+      listed.add(new Copy("Past review " + review.reference(), Copy.Fate.REDACTED));
+    }
+  }
+
+  private HistoryRepository history() {
+    return request.tx().repository(HistoryRepository.class);
   }
 
   private void addBody(String body) {
@@ -230,5 +249,6 @@ public final class Copies {
   public void erase() {
     journals.forEach((id, copies) -> copies.erase(request, id));
     comments.forEach(comment -> comment.erase(request));
+    history().save(request.partnership(), pastReviews);
   }
 }

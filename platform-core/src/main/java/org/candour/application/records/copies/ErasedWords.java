@@ -131,15 +131,23 @@ final class ErasedWords {
         traits.mayQuote() || traits.reach().leavesCase()
             ? withoutQuotations(text, event.getClass())
             : text;
-    if (!hasDetails()) {
-      return rest;
-    }
-    IndexedText indexed = new IndexedText(rest);
+    return hasDetails() ? withoutDetails(rest, traits.reach().leavesCase()) : rest;
+  }
+
+  /**
+   * Redacts a text that belongs to no case, if it {@linkplain #isInOtherText singles this one out}.
+   */
+  String inOtherText(String text) {
+    return isInOtherText(text) ? withoutDetails(text, true) : text;
+  }
+
+  private String withoutDetails(String text, boolean misspeltToo) {
+    IndexedText indexed = new IndexedText(text);
     return replace(
-        rest,
+        text,
         searchBefore.in(indexed).stream()
-            .filter(hit -> !isPartOfColleaguesName(hit, rest))
-            .filter(hit -> hit.kind() != IdentifierKind.SIMILAR_NAME || traits.reach().leavesCase())
+            .filter(hit -> !isPartOfColleaguesName(hit, text))
+            .filter(hit -> hit.kind() != IdentifierKind.SIMILAR_NAME || misspeltToo)
             .toList(),
         searchAfter.in(indexed));
   }

@@ -8,13 +8,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -50,10 +55,24 @@ public final class ReportQuotations {
     return part(answer, TEXT);
   }
 
-  /** Whether an answer quotes one of these texts from a source. */
-  static boolean quotes(Value answer, String source, Set<String> texts) {
-    return part(answer, SOURCE).equals(Optional.of(source))
-        && text(answer).filter(texts::contains).isPresent();
+  /** Returns the partnership's reports on a period, which alone hold quotations. */
+  public static List<CaseRow> reports(
+      PartnershipId partnership, Store.Tx tx, PartnershipData data) {
+    return data.history().versions().stream()
+        .flatMap(version -> version.matterTypes().stream())
+        .filter(type -> PeriodReportTemplate.of(type).isPresent())
+        .map(ReviewType::id)
+        .distinct()
+        .flatMap(type -> tx.repository(MatterRepository.class).ofType(partnership, type).stream())
+        .toList();
+  }
+
+  /** Whether an answer quotes one of these texts from the source under which it is listed. */
+  static boolean quotes(Value answer, Map<String, Set<String>> textsBySource) {
+    return part(answer, SOURCE)
+        .map(textsBySource::get)
+        .flatMap(texts -> text(answer).filter(texts::contains))
+        .isPresent();
   }
 
   private static Optional<String> part(Value answer, String name) {
@@ -90,10 +109,14 @@ public final class ReportQuotations {
 
   private Stream<String> inHistory(String id) {
     return tx.repository(HistoryRepository.class).find(partnership, id).stream()
-        .flatMap(
-            review ->
-                Stream.concat(
-                    Stream.of(review.title()), review.items().stream().map(PastItem::text)));
+        .flatMap(review -> quotable(review).stream());
+  }
+
+  /** Returns the texts of a past review that a report may quote. */
+  static Set<String> quotable(PastReview review) {
+    return Stream.concat(Stream.of(review.title()), review.items().stream().map(PastItem::text))
+        .map(String::strip)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the value ids of the quotations in a report's journal whose original has gone. */

@@ -26,6 +26,8 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.people.PartnershipJournal;
+import org.candour.application.records.copies.Copy;
+import org.candour.application.records.copies.HistoryQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
@@ -149,6 +151,30 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
     return request.caller().canReadHistory();
   }
 
+  /**
+   * Returns the copies in sent reports that a removal would reach.
+   *
+   * @param review the past review to remove or, if empty, all of them
+   * @param item the one item of that review to remove
+   */
+  public Optional<List<Copy>> previewRemoval(
+      TenantUser user, Optional<String> review, Optional<String> item) {
+    return queries.find(
+        user,
+        ReadKind.PAPER,
+        request -> {
+          if (!request.caller().canManageHistory()) {
+            return Optional.empty();
+          }
+          HistoryRepository repository = repository(request);
+          List<PastReview> reviews =
+              review
+                  .map(id -> repository.find(request.partnership(), id).stream().toList())
+                  .orElseGet(() -> repository.all(request.partnership()));
+          return Optional.of(new HistoryQuotations(request, reviews, item).listed());
+        });
+  }
+
   /** Deletes a past review, or one of its items, for good. */
   public Outcome<Integer> remove(
       TenantUser user, HistoryCommand.RemoveHistory command, CommandOptions options) {
@@ -190,7 +216,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             .find(context.partnership(), command.review())
             .filter(found -> command.item().map(id -> found.item(id).isPresent()).orElse(true))
             .orElseThrow(HistoryService::notFound);
-    recordRemoval(context, journal, List.of(review.id()), command.item(), command.reason());
+    recordRemoval(context, journal, List.of(review), command.item(), command.reason());
     command
         .item()
         .ifPresentOrElse(
@@ -202,8 +228,8 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   private static int removeAll(CommandContext context, HistoryCommand.RemoveAllHistory command) {
     HistoryRepository repository = repository(context.request());
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
-    List<String> ids =
-        repository.withoutText(context.partnership()).stream().map(PastReview::id).toList();
+    List<PastReview> reviews = repository.all(context.partnership());
+    List<String> ids = reviews.stream().map(PastReview::id).toList();
     if (ids.isEmpty() || ids.size() != command.reviews()) {
       String message =
           ids.isEmpty()
@@ -211,7 +237,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
               : "To confirm, enter the number of past reviews, which is " + ids.size() + ".";
       throw RollbackException.refused(Reason.input("reviews", message));
     }
-    recordRemoval(context, journal, ids, Optional.empty(), command.reason());
+    recordRemoval(context, journal, reviews, Optional.empty(), command.reason());
     repository.delete(context.partnership(), ids);
     return ids.size();
   }
@@ -219,16 +245,18 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   private static void recordRemoval(
       CommandContext context,
       PartnershipData.StoredJournal journal,
-      List<String> reviews,
+      List<PastReview> reviews,
       Optional<String> item,
       String reason) {
+    List<String> ids = reviews.stream().map(PastReview::id).toList();
     append(
         context,
         journal,
         new HistoryEvent.HistoryRemoved(
-            reviews, item, Map.of(HistoryEvent.HistoryRemoved.REASON, new Value.Text(reason))));
+            ids, item, Map.of(HistoryEvent.HistoryRemoved.REASON, new Value.Text(reason))));
+    new HistoryQuotations(context.request(), reviews, item).erase();
     // A saved form may hold the tables of an import.
-    context.tx().journals().eraseCopies(context.partnership(), reviews.get(0));
+    context.tx().journals().eraseCopies(context.partnership(), ids.get(0));
   }
 
   private static RollbackException notFound() {

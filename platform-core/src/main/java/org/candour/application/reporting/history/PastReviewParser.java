@@ -32,7 +32,6 @@ import org.candour.domain.time.LondonTime;
 /** Parses the rows of a tracker into past reviews. A known reference corrects that review. */
 final class PastReviewParser {
   private static final int MAX_REFERENCE = 80;
-  private static final int MAX_TITLE = 200;
 
   private final HistoryTarget target;
   private final HistoryColumns columns;
@@ -125,7 +124,10 @@ final class PastReviewParser {
         old.id(),
         row.line(REFERENCE),
         type.id(),
-        cells.orStored(TITLE, () -> cells.limited(TITLE, row.line(TITLE), MAX_TITLE), old.title()),
+        cells.orStored(
+            TITLE,
+            () -> cells.limited(TITLE, row.line(TITLE), PastReview.LONGEST_TITLE),
+            old.title()),
         cells.orStored(OUTCOME, () -> outcome(cells, type), old.outcome()),
         dates(cells, old.dates(), received),
         cells.orStored(THEMES, cells::themes, old.themes()),

@@ -38,6 +38,13 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
     return new ImpactSummary(List.copyOf(summary.lost), List.copyOf(summary.kept));
   }
 
+  /** Describes an erasure that reaches only these copies. */
+  public static ImpactSummary of(List<Copy> copies) {
+    ImpactSummary summary = new ImpactSummary(new ArrayList<>(), new ArrayList<>());
+    copies.forEach(summary::describe);
+    return new ImpactSummary(List.copyOf(summary.lost), List.copyOf(summary.kept));
+  }
+
   private void describe(Copy copy) {
     switch (copy.fate()) {
       case REDACTED ->

@@ -13,6 +13,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.application.common.command.HistoryCommand;
@@ -20,6 +21,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.records.copies.Copy;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.time.LondonTime;
@@ -87,8 +89,7 @@ public class HistoryController extends AbstractController {
       @PathParam("pastReview") String id, @QueryParam("pastItem") @DefaultValue("") String item) {
     Caller caller = manager();
     PastReview review = view(caller, id).review();
-    RemovalPage removal = RemovalPage.of(caller, review, item(review, item));
-    return removalFlow(caller, () -> removal).show();
+    return removalFlow(caller, review, item(review, item)).show();
   }
 
   @POST
@@ -99,7 +100,7 @@ public class HistoryController extends AbstractController {
     Optional<PastItem> item = item(review, data.text("pastItem"));
     HistoryCommand.RemoveHistory command =
         new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), REASON.find(data).orElse(""));
-    return removalFlow(caller, () -> RemovalPage.of(caller, review, item))
+    return removalFlow(caller, review, item)
         .submit(
             data,
             options -> historyService.remove(user(), command, options),
@@ -129,8 +130,26 @@ public class HistoryController extends AbstractController {
   }
 
   private FormFlow removeAllFlow(Caller caller) {
-    return removalFlow(caller, () -> RemovalPage.ofAll(caller, reviews(caller, false, 1).total()))
+    return removalFlow(
+            caller,
+            () ->
+                RemovalPage.ofAll(
+                    caller,
+                    reviews(caller, false, 1).total(),
+                    copies(Optional.empty(), Optional.empty())))
         .controls(REVIEWS);
+  }
+
+  private FormFlow removalFlow(Caller caller, PastReview review, Optional<PastItem> item) {
+    return removalFlow(
+        caller,
+        () ->
+            RemovalPage.of(
+                caller, review, item, copies(Optional.of(review.id()), item.map(PastItem::id))));
+  }
+
+  private List<Copy> copies(Optional<String> review, Optional<String> item) {
+    return historyService.previewRemoval(user(), review, item).orElseThrow(NotFoundException::new);
   }
 
   private static FormFlow removalFlow(Caller caller, Supplier<RemovalPage> removal) {

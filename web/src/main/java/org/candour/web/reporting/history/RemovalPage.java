@@ -1,12 +1,15 @@
 package org.candour.web.reporting.history;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.records.copies.Copy;
 import org.candour.domain.rule.Plural;
 import org.candour.web.common.Urls;
+import org.candour.web.records.erasure.ImpactSummary;
 
 /**
  * View model of the form that removes history.
@@ -15,27 +18,53 @@ import org.candour.web.common.Urls;
  * @param all whether everything is removed, which is confirmed by the number of reviews
  */
 public record RemovalPage(
-    String title, String description, String action, String back, String item, boolean all) {
+    String title,
+    String description,
+    String action,
+    String back,
+    String item,
+    boolean all,
+    ImpactSummary impact) {
 
-  static RemovalPage ofAll(Caller caller, long reviews) {
+  static RemovalPage ofAll(Caller caller, long reviews, List<Copy> copies) {
     String url = HistoryListPage.url(caller);
     String description =
         Plural.groupedCount(reviews, "past review")
             + ", with all findings, recommendations and actions.";
     return new RemovalPage(
-        "Remove all imported history?", description, url + "/removal", url, "", true);
+        "Remove all imported history?",
+        description,
+        url + "/removal",
+        url,
+        "",
+        true,
+        ImpactSummary.of(copies));
   }
 
-  static RemovalPage of(Caller caller, PastReview review, Optional<PastItem> selected) {
+  static RemovalPage of(
+      Caller caller, PastReview review, Optional<PastItem> selected, List<Copy> copies) {
     String url = HistoryListPage.url(caller) + Urls.of(review.id());
     if (selected.isEmpty()) {
       String description = review.reference() + ", with its findings, recommendations and actions.";
       return new RemovalPage(
-          "Remove this past review?", description, url + "/removal", url, "", false);
+          "Remove this past review?",
+          description,
+          url + "/removal",
+          url,
+          "",
+          false,
+          ImpactSummary.of(copies));
     }
     PastItem item = selected.get();
     String title = "Remove this " + item.kind().name().toLowerCase(Locale.UK) + "?";
     String remainder = review.actionsFor(item.id()).isEmpty() ? "" : "\nIts actions will stay.";
-    return new RemovalPage(title, item.text() + remainder, url + "/removal", url, item.id(), false);
+    return new RemovalPage(
+        title,
+        item.text() + remainder,
+        url + "/removal",
+        url,
+        item.id(),
+        false,
+        ImpactSummary.of(copies));
   }
 }

@@ -10,6 +10,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.records.copies.Copy;
 import org.candour.application.reporting.history.HistoryNames;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.journal.ActionPlanEvent;
@@ -136,7 +137,11 @@ class HistoryPagesTest {
   @Test
   void say_what_a_removal_leaves() {
     PastReview review = view().review();
-    assertThat(render("removal", RemovalPage.of(UNIT, review, review.item("r"))))
-        .contains("Remove this recommendation?", "Its actions will stay.");
+    List<Copy> copies = List.of(new Copy("Stored PDF of the report", Copy.Fate.ERASED));
+    assertThat(render("removal", RemovalPage.of(UNIT, review, review.item("r"), copies)))
+        .contains(
+            "Remove this recommendation?",
+            "Its actions will stay.",
+            "Stored PDF of the report. It will be erased.");
   }
 }

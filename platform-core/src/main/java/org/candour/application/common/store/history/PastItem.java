@@ -31,6 +31,11 @@ public record PastItem(
     themes = List.copyOf(themes);
   }
 
+  PastItem withText(String other) {
+    return new PastItem(
+        id, kind, number, parent, other, themes, goodPractice, progress, notes, source);
+  }
+
   PastItem withoutParent() {
     return new PastItem(id, kind, number, "", text, themes, goodPractice, progress, notes, source);
   }

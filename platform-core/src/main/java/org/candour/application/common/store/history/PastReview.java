@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,9 @@ public record PastReview(
     String source,
     LocalDate imported,
     List<PastItem> items) {
+  /** The most characters in a title. */
+  public static final int LONGEST_TITLE = 200;
+
   public PastReview {
     themes = List.copyOf(themes);
     items = List.copyOf(items);
@@ -106,6 +110,25 @@ public record PastReview(
             .filter(each -> !each.id().equals(item))
             .map(each -> each.parent().equals(item) ? each.withoutParent() : each)
             .toList());
+  }
+
+  /** Returns a copy whose title and items are worded differently. A title is cut to fit. */
+  public PastReview reworded(UnaryOperator<String> change) {
+    int[] newTitle = change.apply(title).codePoints().limit(LONGEST_TITLE).toArray();
+    List<PastItem> changed =
+        items.stream().map(item -> item.withText(change.apply(item.text()))).toList();
+    return new PastReview(
+        id,
+        reference,
+        type,
+        new String(newTitle, 0, newTitle.length),
+        outcome,
+        dates,
+        themes,
+        notes,
+        source,
+        imported,
+        changed);
   }
 
   public PastReview withItems(List<PastItem> others) {
