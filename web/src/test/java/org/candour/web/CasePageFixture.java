@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.meetings.business.BusinessView;
@@ -451,6 +452,20 @@ public final class CasePageFixture {
             Set.of(),
             new CaseView.AccessManagement(false, 0)),
         "tag");
+  }
+
+  /** Returns a caller with this role and no other. */
+  public Caller caller(PrimaryRole role) {
+    return new Caller(
+        new TenantUser(framework.partnership(), TEAM),
+        "A. O'Neill",
+        List.of(),
+        Set.of(),
+        role == PrimaryRole.BUSINESS_UNIT,
+        role == PrimaryRole.SCRUTINEER,
+        framework,
+        false,
+        role);
   }
 
   public Caller caller() {

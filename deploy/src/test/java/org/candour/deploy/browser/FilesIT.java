@@ -72,8 +72,8 @@ class FilesIT extends BrowserTest {
 
   /** Makes a pack of the case with its referral and its files, one of which is damaged. */
   private void assertPacked(Page page, BrowserUser v, String aCase) throws IOException {
-    page.navigate(aCase + "/papers");
-    page.getByText("Pack for reading").first().click();
+    page.navigate(aCase + "/documents");
+    page.getByText("Case pack").first().click();
     v.press("Create the pack");
     page.getByText("Download the PDF").waitFor();
     v.assertShows("It is damaged");

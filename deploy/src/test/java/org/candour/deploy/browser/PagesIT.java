@@ -50,6 +50,7 @@ class PagesIT extends BrowserTest {
                 "/duties",
                 "/ask-access",
                 "/refer",
+                "/settings",
                 "/people",
                 "/people/seats",
                 "/people/readings",
@@ -68,9 +69,10 @@ class PagesIT extends BrowserTest {
       all.addAll(List.of(first, first + "/timeline", first + "/history", first + "/facts"));
       all.addAll(List.of(first + "/manage", first + "/access", first + "/conflict"));
       all.addAll(List.of(first + "/steps", first + "/known", first + "/meetings"));
+      all.add(first + "/history/2");
       page.navigate(first + "/steps");
       page.locator(".app-tasks a").all().forEach(a -> all.add(a.getAttribute("href")));
-      page.navigate(first + "/papers");
+      page.navigate(first + "/documents");
       page.locator("a[href*='/papers/']").all().forEach(a -> all.add(a.getAttribute("href")));
     }
     page.navigate(base + "/history");

@@ -124,7 +124,7 @@ class PeopleIT extends BrowserTest {
     v.press("Continue");
     v.press("Appoint");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("Rule MK-A-25");
+    assertTrue(page.locator(".govuk-error-summary").textContent().contains("(rule MK-A-25)"));
     assertEquals("post:council-leader", page.locator("#what").inputValue());
     assertAccessible(page);
     screenshot(page, "people-refused");

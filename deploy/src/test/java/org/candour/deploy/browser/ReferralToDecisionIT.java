@@ -59,7 +59,7 @@ class ReferralToDecisionIT extends BrowserTest {
     v.press("Continue");
     v.press("Record the decision");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("Rule DU-C-01");
+    assertTrue(page.locator(".govuk-error-summary").textContent().contains("(rule DU-C-01)"));
     assertEquals("Invented words.", page.locator("[name='answer-facts-reviewed']").inputValue());
     screenshot(page, "inquorate-refused");
 

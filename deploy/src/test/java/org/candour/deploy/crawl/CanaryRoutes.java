@@ -32,7 +32,7 @@ final class CanaryRoutes {
           "getBulletinFile",
           "getCommission",
           "listYourReviews",
-          "GET /p/{partnership}/cases/{reference}/reviewer",
+          "GET /p/{partnership}/cases/{reference}/report",
           "getReviewReport",
           "getPublication",
           "GET /p/{partnership}/cases/{reference}/publication",

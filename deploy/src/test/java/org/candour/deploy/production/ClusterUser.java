@@ -116,7 +116,7 @@ final class ClusterUser {
                   .headers()
                   .firstValue("Location")
                   .orElse("");
-          if (!next.contains("/notes")) {
+          if (!next.contains("/history")) {
             throw new IOException("after a note comes " + next);
           }
           acknowledged.note(id, reference);

@@ -195,10 +195,10 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.presses("Continue");
     Page page = grace.page();
     assertTrue(page.title().startsWith("Error: "), page.title());
-    grace.reads("Rule MK-G-06", "Rule MK-I-08");
+    grace.readsNothingOf("MK-G-06");
     String rule = ".app-rule:has-text('MK-G-06')";
     assertEquals(1, page.locator(".govuk-error-summary " + rule).count());
-    assertEquals(1, page.locator(".govuk-error-summary li:has(> " + rule + ") a").count());
+    assertEquals(1, page.locator(".govuk-error-summary li:has(> details " + rule + ") a").count());
   }
 
   private void writesTheMinutes(StoryUser grace) {

@@ -29,7 +29,8 @@ class NewColleagueIT extends AbstractUserStory {
     saysWhoCovers(jo);
     findsTheirWork(jo);
     anotherUserTriesTheLink(openBrowser(PARTNERSHIP), link);
-    unit.goesTo("People");
+    unit.goesTo("Settings");
+    unit.follows("People");
     unit.reads("Another account tried to use the invitation link of " + JO);
     unit.opens("/p/" + PARTNERSHIP + "/refusals");
     unit.reads("Accept an invitation", "A user with no role in this partnership");
@@ -37,7 +38,8 @@ class NewColleagueIT extends AbstractUserStory {
 
   private void invites(StoryUser unit) {
     job("Add a colleague");
-    unit.goesTo("People");
+    unit.goesTo("Settings");
+    unit.follows("People");
     unit.follows("Invite a person");
     unit.answers("address", "jo-hartley@example.org");
     unit.answers("name", JO);

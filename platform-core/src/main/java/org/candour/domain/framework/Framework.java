@@ -334,6 +334,11 @@ public record Framework(
     return reviews().values().stream().filter(type -> !type.isMatter()).toList();
   }
 
+  /** Returns the audits and courses that are run as cases, not as matters. */
+  public List<ReviewType> assuranceTypes() {
+    return caseTypes().stream().filter(ReviewType::isAssurance).toList();
+  }
+
   /** Returns the types of matter. */
   public List<ReviewType> matterTypes() {
     return reviews().values().stream().filter(ReviewType::isMatter).toList();

@@ -131,6 +131,11 @@ public record ReviewType(
     return matter.isPresent();
   }
 
+  /** Whether it checks or improves practice in general, as an audit or a course does. */
+  public boolean isAssurance() {
+    return concept.equals("audit") || concept.equals("training evaluation");
+  }
+
   public boolean isOfCase() {
     return id.equals(OF_CASE);
   }

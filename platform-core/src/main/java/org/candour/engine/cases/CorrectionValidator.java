@@ -176,7 +176,7 @@ final class CorrectionValidator {
               .withRemedy(
                   learning.canBeWithdrawn()
                       ? "Withdraw it and record it again."
-                      : "Change it on the Learning tab."));
+                      : "Change it on the Actions and learning tab."));
       return;
     }
     if (event instanceof PublicationEvent) {

@@ -380,8 +380,7 @@ record PublicationValidator(
                     && !status.kept())) {
       result.addViolation(
           Reason.integrity("releases", "This case has a publication that is still public.")
-              .withRemedy(
-                  "On its Publication tab, choose whether it stays public or is withdrawn."));
+              .withRemedy("On its Report tab, choose whether it stays public or is withdrawn."));
     }
   }
 

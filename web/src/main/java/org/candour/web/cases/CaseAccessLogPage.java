@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import java.util.List;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.common.Link;
@@ -8,20 +9,18 @@ import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
 
 /** View model of a case's access log. */
-public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
-
-  /** Returns the pages of the History tab. */
-  public List<Link> sections() {
-    return HistoryPage.sections(head, true);
-  }
-
+public record CaseAccessLogPage(CaseHeader head, List<Link> sections, List<Row> rows, Pager pager) {
   /** One access, granted or refused. */
   public record Row(
       String when, String name, String capacity, String description, boolean refused) {}
 
-  static CaseAccessLogPage of(CaseHeader head, ListRows.Page<ListRows.AccessLogRow> page) {
+  public static CaseAccessLogPage of(CaseView view, ListRows.Page<ListRows.AccessLogRow> page) {
+    CaseHeader head = CaseHeader.of(view, "/history");
     return new CaseAccessLogPage(
-        head, rows(page), Pager.of(page, head.base() + Urls.of("readings") + "?page="));
+        head,
+        HistoryPage.sections(view, "/readings"),
+        rows(page),
+        Pager.of(page, head.base() + Urls.of("readings") + "?page="));
   }
 
   private static String describe(ListRows.AccessLogRow row) {

@@ -1,7 +1,6 @@
 package org.candour.web.cases;
 
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,7 +33,7 @@ public record CaseHeader(
     String title,
     CaseIdentity identity,
     String base,
-    List<Link> tabs,
+    CaseNavigation navigation,
     Mistake mistake,
     String erased,
     String setAside) {
@@ -102,7 +101,7 @@ public record CaseHeader(
         view.title(),
         CaseIdentity.of(view),
         base,
-        CaseTab.links(view, base, activeTab),
+        CaseNavigation.of(view, activeTab),
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
         view.canSetAsideNow() ? base + "/set-aside" : "");
@@ -116,7 +115,7 @@ public record CaseHeader(
     String href = base.substring(0, base.lastIndexOf('/')) + Urls.of(mistake.instead());
     Mistake linked =
         new Mistake(mistake.message(), mistake.why(), mistake.instead(), href, mistake.withdraw());
-    return new CaseHeader(reference, title, identity, base, tabs, linked, erased, setAside);
+    return new CaseHeader(reference, title, identity, base, navigation, linked, erased, setAside);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */

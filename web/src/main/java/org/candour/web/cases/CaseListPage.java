@@ -95,8 +95,8 @@ public record CaseListPage(
     String casePage = base + Urls.of("cases", reference);
     return switch (found.source()) {
       case NAME -> casePage;
-      case ENTRY -> casePage + "/history#entry-" + found.sequence();
-      case NOTE -> casePage + "/notes";
+      case ENTRY -> HistoryItem.url(casePage, found.sequence());
+      case NOTE -> casePage + "/history#notes";
       case MINUTES ->
           found
               .meeting()

@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,6 +81,14 @@ public record CasePageFactory(CaseView view) {
         .limit(count)
         .map(e -> new HistoryItem(formatter.of(e), links(e)))
         .toList();
+  }
+
+  /** Returns one entry; empty if the reader cannot see it. */
+  public Optional<HistoryItem> event(long sequence) {
+    return view.history().stream()
+        .filter(entry -> entry.sequence() == sequence)
+        .findFirst()
+        .map(entry -> new HistoryItem(view.formatter().of(entry), links(entry)));
   }
 
   private HistoryItem.Links links(JournalEntry entry) {

@@ -1,92 +1,97 @@
 package org.candour.web.cases;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.publication.PublicationView;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.FileEvent;
-import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.contacts.Contacts;
 import org.candour.web.common.Link;
 
-/** The tabs of a case, in order. A tab is omitted for a reader who cannot use it. */
+/** The tabs of a case, in order, and when each has something for its reader to see or do. */
 enum CaseTab {
-  OVERVIEW("Overview", "", view -> true, "/steps", "/timeline", "/known"),
-
-  WORKSPACE("Your review", "/reviewer", view -> isReviewer(view) && CommissionView.appliesTo(view)),
-  AUDIT(
-      "Audit",
-      "/audit",
-      view -> view.assessment().matter().flatMap(matter -> matter.type().audit()).isPresent()),
-  RETURNS("Returns", "/returns", view -> !view.isLimited()),
-
-  FAMILY("Family and chronology", "/family", view -> !view.isLimited(), "/contacts"),
-  CONTACTS("Family contact", "/contacts", CaseTab::leadsContactOnly),
-
-  MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
-
-  REPORT("Report", "/report", CaseTab::hasDocuments),
-  REVIEWER(
-      "Reviewer and costs",
-      "/reviewer",
-      view -> !isReviewer(view) && CommissionView.appliesTo(view)),
-  DOCUMENTS("Documents", "/documents", view -> true, "/files", "/papers", "/letters"),
-
-  ACTIONS("Actions", "/actions", view -> true),
-
-  LEARNING("Learning", "/learning", CaseLearning::isAvailable),
-  PUBLICATION("Publication", "/publication", PublicationView::isAvailable),
-  NOTES("Notes", "/notes", view -> true),
-
-  HISTORY("History", "/history", view -> true, "/readings"),
-
-  SCRUTINY("Scrutiny", "/scrutiny", CaseTab::isScrutinised),
-
-  MANAGE("Manage case", "/manage", view -> !view.isLimited());
+  OVERVIEW("Overview", "", "/steps", "/timeline", "/known"),
+  AUDIT("Audit", "/audit"),
+  RETURNS("Returns", "/returns"),
+  FAMILY("Family and chronology", "/family", "/contacts"),
+  MEETINGS("Meetings", "/meetings"),
+  REPORT("Report", "/report"),
+  DOCUMENTS("Documents", "/documents"),
+  ACTIONS("Actions and learning", "/actions"),
+  HISTORY("History", "/history"),
+  MANAGE("Manage case", "/manage");
 
   private final String label;
   private final String path;
 
-  @SuppressWarnings("ImmutableEnumChecker") // stateless lambdas
-  private final Predicate<CaseView> visible;
-
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> subpages;
 
-  CaseTab(String label, String path, Predicate<CaseView> visible, String... subpages) {
+  CaseTab(String label, String path, String... subpages) {
     this.label = label;
     this.path = path;
-    this.visible = visible;
     this.subpages = List.of(subpages);
   }
 
-  /**
-   * Returns the tabs that the reader can use.
-   *
-   * @param page the path of the current page below the case's URL
-   */
-  static List<Link> links(CaseView view, String base, String page) {
-    return Arrays.stream(values())
-        .filter(
-            tab ->
-                tab.visible.test(view)
-                    && view.assessment().matter().map(tab::isUsedBy).orElse(true))
-        .map(
-            tab ->
-                new Link(
-                    tab == MANAGE && view.assessment().matter().isPresent() ? "Manage" : tab.label,
-                    base + tab.path,
-                    tab.path.equals(page) || tab.subpages.contains(page)))
-        .toList();
+  /** Whether the page at this path below the case's URL belongs to the tab. */
+  boolean holds(String page) {
+    return path.equals(page) || subpages.contains(page);
+  }
+
+  Link link(CaseView view, boolean active) {
+    boolean managesMatter = this == MANAGE && view.assessment().matter().isPresent();
+    return new Link(
+        managesMatter ? "Manage" : label,
+        CaseHeader.url(view.caller(), view.reference()) + path,
+        active);
+  }
+
+  boolean hasContent(CaseView view) {
+    Optional<ReviewStatus> matter = view.assessment().matter();
+    return switch (this) {
+      case OVERVIEW, DOCUMENTS, HISTORY -> true;
+      case AUDIT -> matter.flatMap(found -> found.type().audit()).isPresent();
+      case RETURNS -> !view.isLimited() && asksAgencies(view);
+      case FAMILY -> !view.isLimited() && matter.isEmpty();
+      case MEETINGS -> !view.isLimited() && hasMeetings(view);
+      case REPORT -> hasReport(view);
+      case ACTIONS ->
+          !view.assessment().plan().isEmpty()
+              || ActionView.canAddTo(view)
+              || CaseLearning.hasContent(view);
+      case MANAGE -> !view.isLimited();
+    };
+  }
+
+  private static boolean asksAgencies(CaseView view) {
+    return steps(view).anyMatch(step -> step.owner() instanceof Owner.ByAgency);
+  }
+
+  private static boolean hasMeetings(CaseView view) {
+    return !view.meetings().isEmpty()
+        || steps(view)
+            .anyMatch(
+                step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
+  }
+
+  private static Stream<Step> steps(CaseView view) {
+    return view.assessment().all().stream().flatMap(review -> review.type().steps().stream());
+  }
+
+  private static boolean hasReport(CaseView view) {
+    return view.assessment().reviews().stream()
+            .anyMatch(review -> ReportView.isAvailable(view, review))
+        || hasDocuments(view)
+        || CommissionView.appliesTo(view)
+        || PublicationView.isAvailable(view);
   }
 
   /**
@@ -105,34 +110,5 @@ enum CaseTab {
                     step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET)
             .flatMap(step -> step.step().questions().stream())
             .anyMatch(question -> question.isUpload() && question.rule().isPresent());
-  }
-
-  private boolean isUsedBy(ReviewStatus matter) {
-    List<Step> steps = matter.type().steps();
-    return switch (this) {
-      case FAMILY -> false;
-      case RETURNS -> steps.stream().anyMatch(step -> step.owner() instanceof Owner.ByAgency);
-      case MEETINGS ->
-          steps.stream()
-              .anyMatch(
-                  step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
-      default -> true;
-    };
-  }
-
-  private static boolean isScrutinised(CaseView view) {
-    return !view.isLimited()
-        && (view.caller().scrutineer()
-            || view.history().stream().anyMatch(entry -> entry.event() instanceof ScrutinyEvent));
-  }
-
-  private static boolean isReviewer(CaseView view) {
-    return view.caller().role() == PrimaryRole.REVIEWER;
-  }
-
-  /** A lead contact who does not read the case in full has no Family tab to find their page on. */
-  private static boolean leadsContactOnly(CaseView view) {
-    return view.isLimited()
-        && Contacts.lead(view.history()).equals(Optional.of(view.caller().user().person()));
   }
 }

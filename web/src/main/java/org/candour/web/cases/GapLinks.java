@@ -11,11 +11,11 @@ import org.candour.web.common.Urls;
 final class GapLinks {
   private GapLinks() {}
 
-  /** Returns that page for the business unit, and the entry in the history for anyone else. */
+  /** Returns that page for the business unit, and the entry itself for anyone else. */
   static String url(CaseView view, String base, Gaps.Gap gap) {
     return remedy(base, gap)
         .filter(page -> view.caller().canManageCases())
-        .orElse(base + "/history#entry-" + gap.entry().sequence());
+        .orElse(HistoryItem.url(base, gap.entry().sequence()));
   }
 
   private static Optional<String> remedy(String base, Gaps.Gap gap) {
@@ -30,7 +30,7 @@ final class GapLinks {
         || description.equals(PlanRequirements.MEASURE_GAP)) {
       return Optional.of(base + "/actions");
     } else if (description.equals(Commission.UNNAMED)) {
-      return Optional.of(base + "/reviewer");
+      return Optional.of(base + "/report#reviewer");
     } else if (description.equals(Gaps.WITHOUT_RELEASE)) {
       return Optional.of(base + "/publication");
     } else if (description.startsWith(Gaps.WITHOUT_CONTACTS)) {

@@ -5,6 +5,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.text.FormattedEntry;
+import org.candour.web.common.Urls;
 
 /**
  * View model of one journal entry.
@@ -39,6 +40,11 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
           };
       return new Note(FormattedEntry.flagLabel(flag.kind()), colour, flag.says());
     }
+  }
+
+  /** Returns the URL of an entry's own page, given the URL of its case. */
+  public static String url(String caseUrl, long sequence) {
+    return caseUrl + Urls.of("history", Long.toString(sequence));
   }
 
   /** Whether the entry includes a chronology, which has its own page. */

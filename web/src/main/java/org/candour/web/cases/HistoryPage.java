@@ -1,36 +1,49 @@
 package org.candour.web.cases;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 
 /**
  * View model of a case's full history, newest first.
  *
- * @param sections the pages of the History tab
+ * @param sections the parts of the History tab
  * @param unseen the reasons why some entries are withheld from the user for now
  */
 public record HistoryPage(
     CaseHeader head, List<Link> sections, List<HistoryItem> events, List<ReasonView> unseen) {
-
   public static HistoryPage of(CaseView view) {
-    CaseHeader head = CaseHeader.of(view, "/history");
     CasePageFactory pages = new CasePageFactory(view);
     return new HistoryPage(
-        head,
-        view.caller().canSeeAccessLog() ? sections(head, false) : List.of(),
+        CaseHeader.of(view, "/history"),
+        sections(view, "/history"),
         pages.events(),
         pages.withheldReasons());
   }
 
-  /** Returns the pages of the History tab for a reader who may see the access log. */
-  static List<Link> sections(CaseHeader head, boolean onAccessLog) {
-    return List.of(
-        new Link(
-            head.identity().matter() ? "History" : "Case history",
-            head.base() + "/history",
-            !onAccessLog),
-        new Link("Access log", head.base() + "/readings", onAccessLog));
+  /** Returns the parts of the History tab that the reader can use, marking the one at this path. */
+  public static List<Link> sections(CaseView view, String page) {
+    String base = CaseHeader.url(view.caller(), view.reference());
+    String history = view.assessment().matter().isPresent() ? "History" : "Case history";
+    List<Link> sections = new ArrayList<>();
+    sections.add(new Link(history, base + "/history", page.equals("/history")));
+    sections.add(Link.to("Notes", base + "/history#notes"));
+    if (isScrutinised(view)) {
+      sections.add(new Link("Scrutineer’s notes", base + "/scrutiny", page.equals("/scrutiny")));
+    }
+    if (view.caller().canSeeAccessLog()) {
+      sections.add(new Link("Access log", base + "/readings", page.equals("/readings")));
+    }
+    return sections;
+  }
+
+  /** Whether the reader has a scrutineer's note to read, or may write one. */
+  static boolean isScrutinised(CaseView view) {
+    return !view.isLimited()
+        && (view.caller().scrutineer()
+            || view.history().stream().anyMatch(entry -> entry.event() instanceof ScrutinyEvent));
   }
 }

@@ -3,12 +3,10 @@ package org.candour.web.cases;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.web.common.OptionCard;
 
 /** View model of the Manage case tab: the administrative tasks that the user may carry out. */
-public record ManageCasePage(CaseHeader head, List<Option> options) {
-
-  /** A link to one task, with a sentence that explains it. */
-  public record Option(String title, String description, String href) {}
+public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
 
   public static ManageCasePage of(CaseView view) {
     CaseHeader head = CaseHeader.of(view, "/manage");
@@ -16,48 +14,48 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
     String noun = head.identity().noun();
     boolean live =
         view.assessment().mistake().isEmpty() && !view.isLimited() && !head.identity().matter();
-    List<Option> options = new ArrayList<>();
+    List<OptionCard> options = new ArrayList<>();
     if (live) {
       options.add(
-          new Option(
+          new OptionCard(
               "Change case details",
               "Correct or add to the details given in the referral.",
               base + "/facts"));
     }
     if (view.accessManagement().canManage()) {
       options.add(
-          new Option(
+          new OptionCard(
               "Who can see this " + noun,
               "Answer access requests, name agency contacts and record conflicts of interest.",
               base + "/access"));
     }
     options.add(
-        new Option(
+        new OptionCard(
             "Declare a conflict of interest",
             "Withdraw from this " + noun + ". You will no longer be able to open it.",
             base + "/conflict"));
     if (live) {
       options.add(
-          new Option(
+          new OptionCard(
               "Open another review",
               "Start a different type of review about the same person.",
               base + "/reviews/open"));
     }
     if (view.caller().canErase()) {
       options.add(
-          new Option(
+          new OptionCard(
               "Retention and legal holds",
               "See when this " + noun + " is due for disposal, or place a legal hold on it.",
               base + "/retention"));
       options.add(
-          new Option(
+          new OptionCard(
               "Erase stored data",
               "Permanently erase selected personal data from this " + noun + ".",
               base + "/erasure"));
     }
     if (!head.setAside().isEmpty()) {
       options.add(
-          new Option(
+          new OptionCard(
               "Close a " + noun + " opened by mistake",
               "Close a duplicate or mistaken "
                   + (head.identity().matter() ? noun : "referral")

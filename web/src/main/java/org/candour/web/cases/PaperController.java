@@ -34,7 +34,8 @@ public class PaperController extends AbstractController {
     if (view.paper().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view.view(), null);
     }
-    PaperPage shown = PaperPage.of(view, view.paper().get(), CaseHeader.of(view.view(), "/papers"));
+    PaperPage shown =
+        PaperPage.of(view, view.paper().get(), CaseHeader.of(view.view(), "/documents"));
     Page page = CaseHeader.subpage(view.view(), shown.paper().name());
     return PageResponses.show(
         shown.paper().restricted() ? FORBIDDEN : 200, "cases/paper.vm", page, shown);

@@ -27,7 +27,7 @@ public record PaperLine(
     ReasonView rule) {
 
   /** Builds the line with a link below the given review URL. */
-  static PaperLine below(String review, PaperStatus paperStatus) {
+  public static PaperLine below(String review, PaperStatus paperStatus) {
     return of(paperStatus, review + Urls.of("papers", paperStatus.paper().id()));
   }
 

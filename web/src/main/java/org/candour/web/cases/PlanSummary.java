@@ -21,7 +21,7 @@ import org.candour.engine.text.FrameworkNames;
  * The recommendations and actions that a step is about, shown on its form.
  *
  * @param missing what must be done before the plan can be agreed
- * @param url the case's Actions tab
+ * @param url the case's Actions and learning tab
  */
 public record PlanSummary(String heading, List<String> lines, List<String> missing, String url) {
 

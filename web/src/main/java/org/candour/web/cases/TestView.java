@@ -6,13 +6,13 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.WeightedCriterion.Strength;
 import org.candour.engine.assessment.ReviewStatus.TestReport;
+import org.candour.web.common.ReasonView;
 
 /**
  * View model of a review type's test and its sub-conditions. The result is informative and decides
  * nothing.
  */
-public record TestView(
-    String name, String strength, String rule, String cites, SubCondition whole) {
+public record TestView(String name, String strength, ReasonView rule, SubCondition whole) {
 
   /** A sub-condition with its answer and its own sub-conditions. */
   public record SubCondition(String message, String answer, String look, List<SubCondition> parts) {
@@ -38,8 +38,7 @@ public record TestView(
     return new TestView(
         report.test().name(),
         label(report.test().strength()),
-        report.test().rule().id().value(),
-        report.test().rule().cites().displayText(),
+        ReasonView.of(report.test().rule()),
         SubCondition.of(report.finding()));
   }
 

@@ -11,10 +11,9 @@ public enum MenuSection {
   LEARNING("/learning"),
   MEETINGS("/meetings"),
   REFER("/refer"),
-  PEOPLE("/people"),
+  SETTINGS("/settings"),
   POLICY("/policy"),
   SCRUTINY("/scrutiny"),
-  SUBJECT_ACCESS("/subject-access"),
   ACCOUNT("/account");
 
   private final String path;
@@ -25,5 +24,15 @@ public enum MenuSection {
 
   String path() {
     return path;
+  }
+
+  /** Returns the section whose menu item leads to this one. */
+  MenuSection menuItem() {
+    return switch (this) {
+      case APPROVALS -> WORK;
+      case POLICY -> SETTINGS;
+      case SCRUTINY -> BUSINESS;
+      default -> this;
+    };
   }
 }

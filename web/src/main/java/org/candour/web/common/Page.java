@@ -1,6 +1,8 @@
 package org.candour.web.common;
 
 import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 
@@ -10,8 +12,7 @@ import org.candour.application.common.request.PrimaryRole;
  * @param title the page title, without the service name
  * @param failed whether the page reports errors, which adds a prefix to the title
  * @param policy the URL of the partnership's policy page
- * @param agencyContact whether the user is an agency contact, who is shown no rule references or
- *     search box
+ * @param contact the user, if they are an agency contact
  * @param banner the flash message for the notification banner
  * @param closed whether the partnership is closed and so read-only
  */
@@ -22,7 +23,7 @@ public record Page(
     String home,
     String policy,
     String user,
-    boolean agencyContact,
+    Optional<TenantUser> contact,
     List<Link> menu,
     List<Link> crumbs,
     String banner,
@@ -36,7 +37,8 @@ public record Page(
 
   /** Creates the layout for a page outside any partnership. */
   public static Page plain(String title) {
-    return new Page(title, false, "", "/", "", "", false, List.of(), List.of(), "", false);
+    return new Page(
+        title, false, "", "/", "", "", Optional.empty(), List.of(), List.of(), "", false);
   }
 
   /** Creates the layout for a partnership page in the given menu section. */
@@ -49,11 +51,16 @@ public record Page(
         base + MenuSection.WORK.path(),
         base + MenuSection.POLICY.path(),
         caller.name(),
-        caller.role() == PrimaryRole.AGENCY_CONTACT,
+        Optional.of(caller.user()).filter(user -> caller.role() == PrimaryRole.AGENCY_CONTACT),
         new Menu(base, section).links(caller),
         List.of(),
         "",
         caller.closed());
+  }
+
+  /** Whether the user is an agency contact, who is shown no rule references or search box. */
+  public boolean agencyContact() {
+    return contact.isPresent();
   }
 
   /** Returns the URL of the partnership's calendar of non-working days. */
@@ -90,11 +97,20 @@ public record Page(
         home,
         policy,
         user,
-        agencyContact,
+        contact,
         List.of(),
         List.of(),
         banner,
         closed);
+  }
+
+  /** Returns a copy whose menu omits a section, unless the page is in it. */
+  public Page withoutMenuItem(MenuSection section) {
+    String href = besideHome(section.path());
+    List<Link> rest =
+        menu.stream().filter(link -> link.active() || !link.href().equals(href)).toList();
+    return new Page(
+        title, failed, partnership, home, policy, user, contact, rest, crumbs, banner, closed);
   }
 
   /** Returns a copy with these breadcrumbs. */
@@ -106,7 +122,7 @@ public record Page(
         home,
         policy,
         user,
-        agencyContact,
+        contact,
         menu,
         List.of(above),
         banner,
@@ -116,13 +132,13 @@ public record Page(
   /** Returns a copy with the error state set. */
   public Page failing(boolean fails) {
     return new Page(
-        title, fails, partnership, home, policy, user, agencyContact, menu, crumbs, banner, closed);
+        title, fails, partnership, home, policy, user, contact, menu, crumbs, banner, closed);
   }
 
   /** Returns a copy with this flash message. */
   public Page withBanner(String done) {
     return new Page(
-        title, failed, partnership, home, policy, user, agencyContact, menu, crumbs, done, closed);
+        title, failed, partnership, home, policy, user, contact, menu, crumbs, done, closed);
   }
 
   public boolean bannerIsWarning() {

@@ -7,29 +7,29 @@ import org.candour.application.common.request.Caller;
 public final class PartnershipLinks {
   private PartnershipLinks() {}
 
-  /** Returns the links for the user's role. */
+  /** Returns the links for the user's role. The business unit's menu leads to everything. */
   public static List<Link> outsideMenu(Caller caller) {
     String base = Urls.of("p", caller.user().partnership().value());
-    Link calendar = Link.to("Non-working days", base + "/calendar");
-    Link people = Link.to("People", base + "/people");
-    Link history = Link.to("Imported history", base + "/history");
+    Link settings = Link.to("People and policy", base + MenuSection.SETTINGS.path());
+    Link cases = Link.to("Your cases", base + "/cases");
+    Link refer = Link.to("Refer a case", base + "/refer");
     return switch (caller.role()) {
-      case BUSINESS_UNIT ->
+      case BUSINESS_UNIT -> List.of();
+      case SCRUTINEER ->
           List.of(
-              Link.to("Scrutiny", base + "/scrutiny"),
-              Link.to("Subject access", base + "/subject-access"),
-              Link.to("Publications", base + "/publications"),
-              Link.to("Retention and legal holds", base + "/retention"),
-              history,
-              Link.to("Recurring tasks", base + "/duties"),
-              calendar,
-              Link.to("Integrations", base + "/callbacks"));
-      case SCRUTINEER -> List.of(people, history, calendar);
-      case CHAIR, MEMBER -> List.of(people, Link.to("Policy", base + "/policy"), calendar);
-      case REVIEWER ->
-          List.of(Link.to("Policy", base + "/policy"), Link.to("Your cases", base + "/cases"));
+              Link.to("Cases", base + "/cases"),
+              Link.to("Concerns and samples", base + "/scrutiny"),
+              Link.to("Meetings", base + "/meetings"),
+              Link.to("Business", base + "/business"),
+              Link.to("Actions", base + "/actions"),
+              Link.to("Learning", base + "/learning"),
+              settings);
+      case CHAIR, MEMBER -> List.of(settings);
+      case REVIEWER -> List.of(Link.to("Policy", base + "/policy"), cases);
       case AGENCY_CONTACT ->
-          List.of(Link.to("Refer a case", base + "/refer"), Link.to("Your cases", base + "/cases"));
+          caller.framework().assuranceTypes().isEmpty()
+              ? List.of(refer, cases)
+              : List.of(refer, cases, Link.to("Start an audit or course", base + "/business"));
     };
   }
 }

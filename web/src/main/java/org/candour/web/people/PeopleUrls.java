@@ -66,7 +66,7 @@ public final class PeopleUrls {
   }
 
   static Page page(Caller caller, String title) {
-    return Page.of(caller, MenuSection.PEOPLE, title);
+    return Page.of(caller, MenuSection.SETTINGS, title);
   }
 
   static Page subpage(Caller caller, String title) {

@@ -27,6 +27,7 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.CaseOverviewBuilder;
 import org.candour.web.cases.overview.CasePage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
+import org.candour.web.common.OptionCard;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,7 +137,7 @@ class CaseOverviewTest {
     assertThat(page(view, null).returns().get(0).rows())
         .allSatisfy(row -> assertThat(row.chase() + row.addContactUrl()).isEmpty());
     assertThat(ManageCasePage.of(view).options())
-        .extracting(ManageCasePage.Option::href)
+        .extracting(OptionCard::href)
         .noneMatch(href -> href.endsWith("/erasure") || href.endsWith("/set-aside"));
   }
 

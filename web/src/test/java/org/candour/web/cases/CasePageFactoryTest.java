@@ -26,6 +26,7 @@ import org.candour.engine.access.PaperStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.history.HistoryPageFixture;
 import org.candour.web.common.Link;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -77,9 +78,7 @@ class CasePageFactoryTest {
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_the_whole_history(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
-    HistoryPage page = HistoryPage.of(view);
-    String html =
-        TestPageRenderer.page("cases/history.vm", CaseHeader.subpage(view, "History"), page);
+    String html = HistoryPageFixture.html(view);
     assertTrue(html.contains("Referred: " + scenes.type.name()), html);
     assertFalse(html.contains(">Recorded<"), html);
   }
@@ -104,7 +103,7 @@ class CasePageFactoryTest {
             "cases/readings.vm",
             CaseHeader.subpage(view, "Readings"),
             CaseAccessLogPage.of(
-                CaseHeader.of(view, "/readings"),
+                view,
                 new ListRows.Page<>(
                     List.of(
                         new ListRows.AccessLogRow(
@@ -120,38 +119,6 @@ class CasePageFactoryTest {
     assertTrue(html.contains("/readings?page=2"), html);
   }
 
-  /** Returns the page's text about the paper with this name. */
-  private static String line(String name, String page) {
-    int from = page.lastIndexOf("<li>", page.indexOf(">" + name + "<"));
-    return page.substring(from, page.indexOf("</li>", from));
-  }
-
-  @Test
-  void list_the_papers_of_a_review_and_say_of_each_for_whom_it_is() {
-    List<CasePageFixture> withPapers = restricted().toList();
-    assertFalse(withPapers.isEmpty());
-    for (CasePageFixture scenes : withPapers) {
-      PaperStatus paper = scenes.view().papers().get(0);
-      String name = paper.paper().name();
-      String open = line(name, papersPage(scenes.view()));
-      assertTrue(open.contains("Available to you"), open);
-      assertFalse(open.contains("Restricted"), open);
-      String restricted = line(name, papersPage(scenes.seenFrom("no-such-seat")));
-      assertFalse(restricted.contains("Available to you"), restricted);
-      for (String page : List.of(open, restricted)) {
-        assertTrue(page.contains(">" + paper.paper().name() + "<"), page);
-        assertTrue(page.contains("Drawn from: " + paper.drawnFrom().get(0)), page);
-        assertTrue(page.contains("Who can see it: " + paper.seenBy().get(0)), page);
-        assertTrue(page.contains("#rule-" + paper.paper().rule().id().value()), page);
-      }
-      String address = "/reviews/" + paper.review() + "/papers/" + paper.paper().id() + "\"";
-      assertTrue(open.contains(address), open);
-      assertFalse(restricted.contains(address), "what is not shown is no link");
-      assertTrue(restricted.contains("Restricted"), restricted);
-      assertTrue(restricted.contains("You can see only what you"), restricted);
-    }
-  }
-
   private static String paper(
       CaseView view, List<PaperSource> drawn, @Nullable MergedTable merged) {
     PaperStatus paperStatus = view.papers().get(0);
@@ -160,7 +127,7 @@ class CasePageFactoryTest {
     return TestPageRenderer.page(
         "cases/paper.vm",
         CaseHeader.subpage(view, paperStatus.paper().name()),
-        PaperPage.of(paper, paperStatus, CaseHeader.of(view, "/papers")));
+        PaperPage.of(paper, paperStatus, CaseHeader.of(view, "/documents")));
   }
 
   private static CasePageFixture withPapers() {
@@ -256,7 +223,7 @@ class CasePageFactoryTest {
     CasePageFixture scenes =
         CasePageFixture.all().filter(s -> !s.view().papers().isEmpty()).findFirst().orElseThrow();
     CaseView view = scenes.view();
-    assertFalse(papersPage(view).contains("<strong>Draft</strong>"));
+    assertFalse(paper(view, List.of(), null).contains("<strong>Draft</strong>"));
     PaperStatus paperStatus = view.papers().get(0);
     PaperStatus draft =
         new PaperStatus(
@@ -283,7 +250,7 @@ class CasePageFactoryTest {
             view.restrictions(),
             view.permissions(),
             view.tag());
-    String page = papersPage(drafted);
+    String page = paper(drafted, List.of(), null);
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
   }
 
@@ -398,12 +365,5 @@ class CasePageFactoryTest {
     CaseView view = scenes.view();
     return TestPageRenderer.page(
         "cases/steps.vm", CaseHeader.subpage(view, "Steps"), new CasePageFactory(view).steps());
-  }
-
-  private static String papersPage(CaseView view) {
-    return TestPageRenderer.page(
-        "cases/papers.vm",
-        CaseHeader.subpage(view, "Papers"),
-        new CasePageFactory(view).steps("/papers"));
   }
 }

@@ -12,6 +12,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.history.HistoryPageFixture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +37,7 @@ class CasePageHintsTest {
   }
 
   private String history(String post) {
-    CaseView view = paths.view(post);
-    return TestPageRenderer.page(
-        "cases/history.vm", CaseHeader.subpage(view, "History"), HistoryPage.of(view));
+    return HistoryPageFixture.html(paths.view(post));
   }
 
   private static JournalEvent done(String step) {
@@ -85,8 +84,8 @@ class CasePageHintsTest {
     assertTrue(overview("director").contains("Some information is hidden from you"));
     assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
     assertTrue(history("director").contains("What you cannot see yet"));
-    assertFalse(history("director").contains("Entry 3."));
-    assertTrue(history("chief").contains("Entry 3."));
+    assertFalse(history("director").contains(">Entry 3<"));
+    assertTrue(history("chief").contains(">Entry 3<"));
   }
 
   private static JournalEvent notified() {
@@ -128,6 +127,6 @@ class CasePageHintsTest {
     paths.does("chief", done("other")).does("director", done("one"));
 
     assertFalse(page("director").contains("What you cannot see yet"));
-    assertTrue(history("director").contains("Entry 3."));
+    assertTrue(history("director").contains(">Entry 3<"));
   }
 }

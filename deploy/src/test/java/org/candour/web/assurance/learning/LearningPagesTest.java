@@ -36,17 +36,20 @@ import org.junit.jupiter.api.Test;
 class LearningPagesTest {
   private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
   private static final TenantUser MANAGER = user("dudley", "angela-dunn");
+  private static final TenantUser SCHOOL = user("dudley", "peter-lowe");
 
   private static LearningFixture fixture;
   private static Casework casework;
   private static String review;
   private static String course;
+  private static boolean schoolBeganWithLearning;
 
   @BeforeAll
   static void start() throws Exception {
     fixture = new LearningFixture();
     casework = fixture.casework;
     fixture.open(MANAGER);
+    schoolBeganWithLearning = casework.learning().hasAny(SCHOOL);
     fixture.demoCase(MANAGER, "Doreen Ashcroft");
     review = fixture.demoCase(MANAGER, "Kenneth Bolam");
     assertThat(fixture.demoLearning(MANAGER)).isEmpty();
@@ -76,8 +79,8 @@ class LearningPagesTest {
 
   private static String tab(String reference) {
     CaseLearning learning = learning(reference);
-    return render(
-        "tab.vm", learning.caseView().caller(), CaseLearningPage.of(learning, path -> path));
+    return TEMPLATES.render(
+        "learning/panel.vm", Map.of("learning", CaseLearningPanel.of(learning)));
   }
 
   private static LearningRoute form(String reference, String name, String item) {
@@ -174,11 +177,10 @@ class LearningPagesTest {
 
   @Test
   void an_agency_sees_shared_findings_and_its_own_invitation_but_no_case() {
-    TenantUser school = user("dudley", "peter-lowe");
     LearningLibrary.Filter filter =
         new LearningLibrary.Filter("self-neglect", Optional.empty(), "");
-    LearningLibrary library = casework.learning().library(school, filter, 1).orElseThrow();
-    List<SharedLearning> items = casework.sharing().list(school).orElseThrow();
+    LearningLibrary library = casework.learning().library(SCHOOL, filter, 1).orElseThrow();
+    List<SharedLearning> items = casework.sharing().list(SCHOOL).orElseThrow();
     assertThat(render("library.vm", library.caller(), LibraryPage.of(library, filter)))
         .contains("Refusals of care", "Neglect (priority)")
         .doesNotContain(review);
@@ -189,6 +191,12 @@ class LearningPagesTest {
     assertThat(render("shared.vm", library.caller(), SharedLearningPage.of(items.get(0))))
         .contains("Name who will attend", "Room 2")
         .doesNotContain(review, "Simon Ledger");
+  }
+
+  @Test
+  void a_school_has_learning_for_its_menu_only_once_some_is_shared() {
+    assertThat(schoolBeganWithLearning).isFalse();
+    assertThat(casework.learning().hasAny(SCHOOL)).isTrue();
   }
 
   @Test

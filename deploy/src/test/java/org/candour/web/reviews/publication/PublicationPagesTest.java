@@ -98,7 +98,7 @@ class PublicationPagesTest {
   void a_bulletin_asks_for_no_pseudonym_or_reviewer() {
     PrepareReleasePage bulletin =
         new PrepareReleasePage(
-            CaseHeader.of(review.view("mo").caseView(), "/publication"),
+            CaseHeader.of(review.view("mo").caseView(), "/report"),
             "Prepare the bulletin",
             "/action",
             "/back",

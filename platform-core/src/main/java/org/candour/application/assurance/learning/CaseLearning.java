@@ -64,6 +64,21 @@ public record CaseLearning(
         && view.assessment().reviews().stream().anyMatch(review -> view.reads(review.review()));
   }
 
+  /** Whether this reader has a finding, bulletin, event or course to see, or may add one. */
+  public static boolean hasContent(CaseView view) {
+    if (!isAvailable(view)) {
+      return false;
+    }
+    if (view.assessment().reviews().stream()
+        .anyMatch(review -> canRecord(view, review) || Course.isCourse(review.type()))) {
+      return true;
+    }
+    LearningJournal journal = new LearningJournal(view.history());
+    return !journal.findings().isEmpty()
+        || !journal.bulletins().isEmpty()
+        || !journal.meetings().isEmpty();
+  }
+
   /** Whether the reader may add to a review's learning. The engine has the last word. */
   private static boolean canRecord(CaseView view, ReviewStatus review) {
     Caller caller = view.caller();

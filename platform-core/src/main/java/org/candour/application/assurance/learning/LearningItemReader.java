@@ -38,18 +38,8 @@ import org.candour.engine.learning.ReviewFinding;
 record LearningItemReader(RequestContext request) {
   /** Returns those of every case, matter and imported review, newest first. */
   List<LearningItem> all() {
-    AccessScope scope =
-        AccessScope.of(
-            Engine.accessProfile(
-                request.data().history(),
-                request.data().appointments(),
-                request.person(),
-                request.now()));
-    List<CaseRow> rows =
-        request
-            .tx()
-            .repository(LearningRepository.class)
-            .casesWithFindings(request.partnership(), scope);
+    AccessScope scope = scope();
+    List<CaseRow> rows = casesWithFindings(scope);
     List<StoredCase> cases = request.data().cases().inBatches(rows);
     List<LearningItem> items = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
@@ -65,6 +55,31 @@ record LearningItemReader(RequestContext request) {
     items.removeIf(item -> item.text().isEmpty());
     items.sort(Comparator.comparing(LearningItem::day).reversed());
     return items;
+  }
+
+  /** Whether any case or matter has one for the caller. It stops at the first. */
+  boolean hasAny() {
+    return casesWithFindings(scope()).stream()
+        .anyMatch(
+            row ->
+                of(row, request.data().cases().load(row, request.now()).caseFile()).stream()
+                    .anyMatch(item -> !item.text().isEmpty()));
+  }
+
+  private AccessScope scope() {
+    return AccessScope.of(
+        Engine.accessProfile(
+            request.data().history(),
+            request.data().appointments(),
+            request.person(),
+            request.now()));
+  }
+
+  private List<CaseRow> casesWithFindings(AccessScope scope) {
+    return request
+        .tx()
+        .repository(LearningRepository.class)
+        .casesWithFindings(request.partnership(), scope);
   }
 
   private List<LearningItem> of(CaseRow row, CaseFile file) {

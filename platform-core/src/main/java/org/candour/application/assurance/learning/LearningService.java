@@ -38,6 +38,20 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
         .orElse(List.of());
   }
 
+  /**
+   * Whether the user can see any bulletin, learning event, finding or recommendation. It reveals
+   * none, so no access is logged.
+   */
+  public boolean hasAny(TenantUser user) {
+    return queries
+        .read(
+            user,
+            request ->
+                new SharedLearningReader(request).hasAny()
+                    || new LearningItemReader(request).hasAny())
+        .orElse(false);
+  }
+
   /** Returns the learning of a case, and logs the access. */
   public Optional<CaseLearning> view(TenantUser user, String reference) {
     return queries.ofCase(

@@ -11,6 +11,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.reviews.publication.BulletinContent;
@@ -38,6 +39,16 @@ final class SharedLearningReader {
     this.request = request;
     this.authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
+  }
+
+  /** Whether any case has one for the caller. It stops at the first. */
+  boolean hasAny() {
+    return request
+        .tx()
+        .repository(LearningRepository.class)
+        .casesWithRequests(request.partnership())
+        .stream()
+        .anyMatch(row -> !of(row).isEmpty());
   }
 
   List<SharedLearning> of(CaseRow row) {

@@ -48,9 +48,14 @@ public record NoteService(QueryRunner queries) {
    * they have no access or must make a declaration first.
    */
   public Optional<List<PrivateNote>> list(TenantUser user, String reference) {
+    return list(user, reference, ReadKind.CASE);
+  }
+
+  /** Lists the notes as part of a larger page, which the access log names. */
+  public Optional<List<PrivateNote>> list(TenantUser user, String reference, ReadKind kind) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
+        kind,
         reference,
         (request, opened) ->
             opened.undeclared().isEmpty()

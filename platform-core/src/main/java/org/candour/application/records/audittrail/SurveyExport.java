@@ -12,7 +12,10 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 
-/** Writes the results of a course's surveys for its export, as its Learning tab shows them. */
+/**
+ * Writes the results of a course's surveys for its export, as its Actions and learning tab shows
+ * them.
+ */
 record SurveyExport(
     PartnershipId partnership, SurveyRepository surveys, CaseView view, LocalDate today) {
   /** Returns empty text unless the reader can see a survey that has replies. */

@@ -126,6 +126,13 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         .orElseGet(() -> new ListRows.Page<>(List.of(), page, ActionListQuery.PAGE, 0));
   }
 
+  /** Whether the user can see any action. It reveals none, so no access is logged. */
+  public boolean hasAny(TenantUser user) {
+    return queries
+        .read(user, request -> !new ActionAccessPolicy(request).list(ActionFilter.all()).isEmpty())
+        .orElse(false);
+  }
+
   /** Returns all matching actions. */
   public List<ActionView> listAll(TenantUser user, ActionSearchCriteria criteria) {
     return queries

@@ -124,6 +124,8 @@ class ActionListTest {
         all.seenBy("manager", ActionSearchCriteria.open()));
     assertEquals(List.of(ownActionText), all.seenBy("teacher", ActionSearchCriteria.open()));
     assertEquals(List.of(), all.seenBy("clerk", ActionSearchCriteria.open()));
+    assertTrue(all.panel().casework().actions().hasAny(all.panel().user("teacher")));
+    assertFalse(all.panel().casework().actions().hasAny(all.panel().user("clerk")));
     assertTrue(
         all.panel()
             .casework()

@@ -11,6 +11,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningService;
@@ -19,6 +20,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
@@ -27,7 +29,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
 
-/** The Learning tab of a case or matter, and its forms. */
+/** The learning forms of a case or matter. They open from its Actions and learning tab. */
 @Path("p/{partnership}/cases/{reference}/learning")
 @Controller
 @RequestScoped
@@ -36,7 +38,7 @@ public class CaseLearningController extends AbstractController {
   @Inject EmailAvailability email;
   @Inject HttpServletRequest request;
 
-  /** The form to show or submit; empty for the tab itself. */
+  /** The form to show or submit. */
   @QueryParam("form")
   @DefaultValue("")
   String name = "";
@@ -49,12 +51,19 @@ public class CaseLearningController extends AbstractController {
   @DefaultValue("")
   String item = "";
 
+  /**
+   * View model of the page that hands over survey links.
+   *
+   * @param links each link under its recipient's address
+   */
+  public record SurveyLinksPage(CaseHeader head, List<Link> links) {}
+
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     CaseLearning learning = open();
     return route(learning)
         .map(route -> route.flow().show(route.initial()))
-        .orElseGet(() -> tab(learning, FlashMessage.textFor(done)));
+        .orElseGet(() -> PageResponses.movedTo(tabUrl(learning), "#learning", done));
   }
 
   @POST
@@ -84,7 +93,7 @@ public class CaseLearningController extends AbstractController {
             after ->
                 after.links().isEmpty()
                     ? PageResponses.redirectTo(tabUrl(after), route.done())
-                    : tab(after, ""));
+                    : showLinks(after));
   }
 
   private CaseLearning open() {
@@ -105,10 +114,16 @@ public class CaseLearningController extends AbstractController {
     return LearningUrls.tab(learning.caseView().caller(), learning.caseView().reference());
   }
 
-  private Response tab(CaseLearning learning, String banner) {
+  private Response showLinks(CaseLearning learning) {
+    List<Link> links =
+        learning.links().stream()
+            .map(
+                link ->
+                    Link.to(link.address(), InvitationLinkPage.absoluteUrl(link.path(), request)))
+            .toList();
     return PageResponses.show(
-        "learning/tab.vm",
-        CaseHeader.subpage(learning.caseView(), "Learning").withBanner(banner),
-        CaseLearningPage.of(learning, path -> InvitationLinkPage.absoluteUrl(path, request)));
+        "learning/survey-links.vm",
+        CaseHeader.subpage(learning.caseView(), "Survey links"),
+        new SurveyLinksPage(CaseHeader.of(learning.caseView(), "/actions"), links));
   }
 }

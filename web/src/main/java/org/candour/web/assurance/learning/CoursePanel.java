@@ -73,7 +73,7 @@ public record CoursePanel(
     return new Person(
         person.name().isEmpty() ? unnamed : person.name(),
         person.email() + ". " + manager,
-        CaseLearningPage.withdrawUrl(view, person.place()));
+        CaseLearningPanel.withdrawUrl(view, person.place()));
   }
 
   private static Survey survey(

@@ -9,7 +9,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 
 /**
- * The flow and command that a URL of the Learning tab leads to. All its forms share one path, so
+ * The flow and command that the URL of a learning form leads to. All the forms share one path, so
  * the query chooses between them.
  *
  * @param initial the answers that the form first shows

@@ -11,14 +11,14 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 
 /**
- * What a URL of the Learning tab names: a form, and what it edits.
+ * What the URL of a learning form names: a form, and what it edits.
  *
  * @param item empty for a new one
  */
 public record LearningTarget(
     CaseLearning learning, CaseLearning.OfReview review, String formName, String item) {
   public CaseHeader head() {
-    return CaseHeader.of(learning.caseView(), "/learning");
+    return CaseHeader.of(learning.caseView(), "/actions");
   }
 
   public String action() {

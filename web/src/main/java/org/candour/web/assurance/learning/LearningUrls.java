@@ -32,13 +32,13 @@ public final class LearningUrls {
   }
 
   static String tab(Caller caller, String reference) {
-    return CaseHeader.url(caller, reference) + "/learning";
+    return CaseHeader.url(caller, reference) + "/actions";
   }
 
-  /** Returns a form of a case's Learning tab. An empty item is left out. */
+  /** Returns one of a case's learning forms. An empty item is left out. */
   static String form(Caller caller, String reference, String review, String form, String item) {
-    return tab(caller, reference)
-        + "?form="
+    return CaseHeader.url(caller, reference)
+        + "/learning?form="
         + form
         + "&review="
         + Urls.encode(review)

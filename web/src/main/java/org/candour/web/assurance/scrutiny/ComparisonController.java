@@ -25,6 +25,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.reporting.comparison.ComparisonPage;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 import org.candour.web.reporting.comparison.ReportingPeriodChoice;
@@ -51,7 +52,7 @@ public class ComparisonController extends AbstractController {
     Years period = Years.parse(received, years, today()).orElse(Years.standard(today()));
     return PageResponses.show(
         "scrutiny/comparison.vm",
-        WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare partnerships"),
+        WorkspaceUrls.page(ScrutineerMenu.COMPARE, "Compare partnerships"),
         ComparisonPage.of(
             comparisonService.compare(person, period, type).orElseThrow(NotFoundException::new),
             scrutiny.scrutineer(person)));
@@ -69,7 +70,7 @@ public class ComparisonController extends AbstractController {
     ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today());
     return PageResponses.show(
         "scrutiny/compare.vm",
-        WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare stages and concerns"),
+        WorkspaceUrls.page(ScrutineerMenu.COMPARE, "Compare stages and concerns"),
         PartnershipComparisonPage.of(
             scrutiny.compareExactly(person, period.period()),
             period,
@@ -87,7 +88,7 @@ public class ComparisonController extends AbstractController {
     ScrutinyHomePage page =
         ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison, false), today());
     return PageResponses.show(
-        "scrutiny/home.vm", WorkspaceUrls.page(WorkspaceUrls.HOME, page.heading()), page);
+        "scrutiny/home.vm", WorkspaceUrls.page(ScrutineerMenu.HOME, page.heading()), page);
   }
 
   @GET
@@ -95,7 +96,7 @@ public class ComparisonController extends AbstractController {
   public Response audits() {
     return PageResponses.show(
         "scrutiny/audits.vm",
-        WorkspaceUrls.page(WorkspaceUrls.AUDITS, "Audits"),
+        WorkspaceUrls.page(ScrutineerMenu.AUDITS, "Audits"),
         ScrutinyAuditListPage.of(workspaces(), List.of(), today()));
   }
 
@@ -104,7 +105,7 @@ public class ComparisonController extends AbstractController {
   public Response recommendations() {
     return PageResponses.show(
         "scrutiny/recommendations.vm",
-        WorkspaceUrls.page(WorkspaceUrls.RECOMMENDATIONS, "Recommendations"),
+        WorkspaceUrls.page(ScrutineerMenu.RECOMMENDATIONS, "Recommendations"),
         ScrutinyAuditListPage.of(workspaces(), List.of(), today()));
   }
 
@@ -113,7 +114,7 @@ public class ComparisonController extends AbstractController {
   public Response diary(@QueryParam("done") @Nullable String done) {
     return PageResponses.show(
         "scrutiny/diary.vm",
-        WorkspaceUrls.page(WorkspaceUrls.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
+        WorkspaceUrls.page(ScrutineerMenu.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
         DiaryPage.of(workspaces(), today()));
   }
 

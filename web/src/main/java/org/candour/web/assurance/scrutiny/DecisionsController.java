@@ -25,6 +25,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.ScrutineerMenu;
 
 /**
  * Lists the reviews that the comparison counted in one partnership and that the reader may open.
@@ -73,7 +74,7 @@ public class DecisionsController extends AbstractController {
                 .toList());
     return PageResponses.show(
         "scrutiny/decisions.vm",
-        WorkspaceUrls.page(caller, page.heading(), Link.to("Compare", WorkspaceUrls.COMPARE)),
+        WorkspaceUrls.page(caller, page.heading(), Link.to("Compare", ScrutineerMenu.COMPARE)),
         page);
   }
 

@@ -27,6 +27,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
+import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -88,7 +89,7 @@ public class DiaryController extends AbstractController {
         .submit(
             data,
             options -> scrutinyAuditService.diary(user(), command(data), options),
-            WorkspaceUrls.DIARY,
+            ScrutineerMenu.DIARY,
             FlashMessage.RECORDED);
   }
 
@@ -118,7 +119,7 @@ public class DiaryController extends AbstractController {
   private static FormFlow flow(ScrutinyWorkspace workspace) {
     Page layout =
         WorkspaceUrls.page(
-            workspace.caller(), "Diary entry", Link.to("Diary", WorkspaceUrls.DIARY));
+            workspace.caller(), "Diary entry", Link.to("Diary", ScrutineerMenu.DIARY));
     return FormFlow.of(
         form -> new FormPage("scrutiny/diary-entry.vm", layout, view(workspace, form.data())));
   }

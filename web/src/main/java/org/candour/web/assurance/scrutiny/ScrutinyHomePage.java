@@ -12,10 +12,12 @@ import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.common.Link;
+import org.candour.web.common.PartnershipLinks;
 import org.candour.web.common.Urls;
 import org.candour.web.common.charts.ChartCard;
 import org.candour.web.reporting.comparison.ComparisonPage;
@@ -37,6 +39,7 @@ public record ScrutinyHomePage(
    *
    * @param progress how far its latest audit has got, as text
    * @param segments whether each case of that audit is done
+   * @param pages the partnership's own pages
    */
   public record Card(
       Link partnership,
@@ -46,7 +49,8 @@ public record ScrutinyHomePage(
       String progress,
       List<Boolean> segments,
       boolean finished,
-      String answers) {}
+      String answers,
+      List<Link> pages) {}
 
   /** A meeting or a planned diary entry. */
   public record Coming(String date, String partnership, String event, Link link) {}
@@ -127,7 +131,8 @@ public record ScrutinyHomePage(
                         .toList())
             .orElse(List.of()),
         audit.flatMap(ScrutinyAuditView::submitted).isPresent(),
-        answers(workspace.recommendations()));
+        answers(workspace.recommendations()),
+        caller.role() == PrimaryRole.SCRUTINEER ? PartnershipLinks.outsideMenu(caller) : List.of());
   }
 
   private static String answers(List<ScrutinyAuditView.Recommendation> recommendations) {

@@ -15,6 +15,8 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HistoryPage;
+import org.candour.web.common.Link;
 import org.candour.web.meetings.ChallengeView;
 
 /**
@@ -23,7 +25,12 @@ import org.candour.web.meetings.ChallengeView;
  * @param canAddNote whether the user may add a note
  */
 public record ScrutinyNotesPage(
-    CaseHeader head, String action, List<NoteView> notes, boolean canAddNote, List<Option> kinds) {
+    CaseHeader head,
+    List<Link> sections,
+    String action,
+    List<NoteView> notes,
+    boolean canAddNote,
+    List<Option> kinds) {
 
   /**
    * One note.
@@ -46,7 +53,8 @@ public record ScrutinyNotesPage(
 
   static ScrutinyNotesPage of(CaseView view) {
     return new ScrutinyNotesPage(
-        CaseHeader.of(view, "/scrutiny"),
+        CaseHeader.of(view, "/history"),
+        HistoryPage.sections(view, "/scrutiny"),
         CaseHeader.url(view.caller(), view.reference()) + "/scrutiny",
         view.history().stream().flatMap(entry -> note(entry, view)).toList(),
         view.caller().scrutineer(),

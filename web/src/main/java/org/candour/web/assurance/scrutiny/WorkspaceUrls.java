@@ -2,43 +2,41 @@ package org.candour.web.assurance.scrutiny;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
+import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.Urls;
 
 /** The URLs and layout of the scrutineer's pages. Those without a partnership cover all of them. */
 public final class WorkspaceUrls {
 
-  public static final String HOME = "/scrutiny/home";
-  static final String AUDITS = "/scrutiny/audits";
-  static final String COMPARE = "/scrutiny";
-  static final String RECOMMENDATIONS = "/scrutiny/recommendations";
-  static final String DIARY = "/scrutiny/diary";
-
   private WorkspaceUrls() {}
 
   /** Returns the layout of a page that covers every partnership. */
   static Page page(String section, String title) {
-    List<Link> menu =
-        Stream.of(
-                Link.to("Home", HOME),
-                Link.to("Audits", AUDITS),
-                Link.to("Compare", COMPARE),
-                Link.to("Recommendations", RECOMMENDATIONS),
-                Link.to("Diary", DIARY))
-            .map(link -> new Link(link.text(), link.href(), link.href().equals(section)))
-            .toList();
-    return new Page(title, false, "", HOME, "", "", false, menu, List.of(), "", false);
+    List<Link> menu = ScrutineerMenu.links(section);
+    return new Page(
+        title,
+        false,
+        "",
+        ScrutineerMenu.HOME,
+        "",
+        "",
+        Optional.empty(),
+        menu,
+        List.of(),
+        "",
+        false);
   }
 
   /** Returns the layout of a page of one audit, or of a diary form, in its partnership. */
   static Page page(Caller caller, String title, Link... above) {
     List<Link> crumbs = new ArrayList<>();
     if (caller.scrutinises()) {
-      crumbs.add(Link.to("Your scrutiny", HOME));
+      crumbs.add(Link.to("Your scrutiny", ScrutineerMenu.HOME));
     }
     crumbs.addAll(List.of(above));
     return ScrutinyUrls.page(caller, title).withBreadcrumbs(crumbs.toArray(Link[]::new));
@@ -49,7 +47,7 @@ public final class WorkspaceUrls {
   }
 
   static String audits(Caller caller) {
-    return base(caller) + AUDITS;
+    return base(caller) + ScrutineerMenu.AUDITS;
   }
 
   static String audit(Caller caller, String reference) {
@@ -57,7 +55,7 @@ public final class WorkspaceUrls {
   }
 
   static String diary(Caller caller) {
-    return base(caller) + DIARY;
+    return base(caller) + ScrutineerMenu.DIARY;
   }
 
   static String task(Caller caller, ScrutinyWorkspace.Task task) {

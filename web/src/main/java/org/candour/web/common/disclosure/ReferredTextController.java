@@ -46,9 +46,8 @@ public class ReferredTextController extends AbstractController {
     public String source(ReferredText text) {
       if (text.record().isPresent()) {
         return base
-            + Urls.of("cases", text.record().get(), "history")
-            + "#entry-"
-            + text.task().sequence();
+            + Urls.of(
+                "cases", text.record().get(), "history", Long.toString(text.task().sequence()));
       }
       return base
           + text.meeting()

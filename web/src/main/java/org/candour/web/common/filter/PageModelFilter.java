@@ -8,6 +8,11 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
+import org.candour.application.assurance.learning.LearningService;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.actions.ActionService;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageModel;
 
 /** Hands a {@link PageModel} to Jakarta MVC, whose own filter runs after this one. */
@@ -15,12 +20,24 @@ import org.candour.web.common.PageModel;
 @Priority(Priorities.USER)
 public class PageModelFilter implements ContainerResponseFilter {
   @Inject Models models;
+  @Inject ActionService actionService;
+  @Inject LearningService learningService;
 
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     if (response.getEntity() instanceof PageModel page) {
       page.variables().forEach(models::put);
+      if (page.variables().get("page") instanceof Page layout && !layout.menu().isEmpty()) {
+        layout.contact().ifPresent(user -> models.put("page", withoutEmptyItems(layout, user)));
+      }
       response.setEntity(page.template());
     }
+  }
+
+  /** Most agency contacts only answer requests, so their menu omits what holds nothing for them. */
+  private Page withoutEmptyItems(Page layout, TenantUser contact) {
+    Page page =
+        actionService.hasAny(contact) ? layout : layout.withoutMenuItem(MenuSection.ACTIONS);
+    return learningService.hasAny(contact) ? page : page.withoutMenuItem(MenuSection.LEARNING);
   }
 }

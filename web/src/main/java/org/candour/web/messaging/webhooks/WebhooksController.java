@@ -90,7 +90,7 @@ public class WebhooksController extends AbstractController {
 
   private FormFlow flow(Caller caller, WebhooksView view, String banner) {
     boolean sends = config.getOptionalValue("candour.address.public", String.class).isPresent();
-    Page page = Page.of(caller, MenuSection.WORK, "Integrations");
+    Page page = Page.of(caller, MenuSection.SETTINGS, "Integrations");
     Page layout = page.withBreadcrumbs(Link.to("Emails", page.mail())).withBanner(banner);
     return FormFlow.of(
             form ->

@@ -20,11 +20,11 @@ import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
 import org.candour.application.work.home.HomeService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.assurance.scrutiny.WorkspaceUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.Urls;
 import org.candour.web.common.savedforms.SavedForms;
 import org.candour.web.people.admin.OperatorController;
@@ -56,7 +56,7 @@ public class HomePageController extends AbstractController {
       return PageResponses.redirectTo(OperatorController.ADDRESS);
     }
     if (all.size() > 1 && !operates && all.stream().allMatch(in -> isScrutineerOnly(in, person))) {
-      return PageResponses.redirectTo(WorkspaceUrls.HOME);
+      return PageResponses.redirectTo(ScrutineerMenu.HOME);
     }
     return all.size() == 1 && !operates
         ? PageResponses.redirectTo(landingUrl(all.get(0), person))

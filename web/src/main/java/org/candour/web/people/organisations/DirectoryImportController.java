@@ -89,7 +89,7 @@ public class DirectoryImportController extends AbstractController {
   }
 
   private static Page page(Caller caller) {
-    return Page.of(caller, MenuSection.PEOPLE, TITLE)
+    return Page.of(caller, MenuSection.SETTINGS, TITLE)
         .withBreadcrumbs(Link.to("Organisations", OrganisationsController.url(caller)));
   }
 

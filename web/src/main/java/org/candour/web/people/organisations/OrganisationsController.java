@@ -63,7 +63,7 @@ public class OrganisationsController extends AbstractController {
     DirectoryView view = open();
     return PageResponses.show(
         "organisations/directory.vm",
-        Page.of(view.caller(), MenuSection.PEOPLE, "Organisations"),
+        Page.of(view.caller(), MenuSection.SETTINGS, "Organisations"),
         DirectoryPage.of(
             view,
             PeopleUrls.tabs(view.caller(), true, PeopleUrls.ORGANISATIONS),
@@ -206,7 +206,7 @@ public class OrganisationsController extends AbstractController {
   }
 
   private static Page subpage(Caller caller, String title) {
-    return Page.of(caller, MenuSection.PEOPLE, title)
+    return Page.of(caller, MenuSection.SETTINGS, title)
         .withBreadcrumbs(Link.to("Organisations", url(caller)));
   }
 

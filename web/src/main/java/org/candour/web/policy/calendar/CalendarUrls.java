@@ -33,7 +33,7 @@ final class CalendarUrls {
   }
 
   static Page page(Caller caller, String title) {
-    return Page.of(caller, MenuSection.WORK, title);
+    return Page.of(caller, MenuSection.SETTINGS, title);
   }
 
   static Page below(Caller caller, String title) {

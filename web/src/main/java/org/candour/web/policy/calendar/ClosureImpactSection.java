@@ -11,6 +11,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.calendar.MovedDate;
 import org.candour.engine.calendar.MovedDate.Change;
+import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
 /**
@@ -49,7 +50,7 @@ public record ClosureImpactSection(
       String responsibleParty,
       String from,
       String to,
-      String rule) {
+      ReasonView rule) {
     Row staying(boolean law) {
       String why = law ? "Unchanged: set by law" : "Unchanged: set by national guidance";
       return new Row(reference, href, step, responsibleParty, from, why, rule);
@@ -171,7 +172,7 @@ public record ClosureImpactSection(
         due.responsiblePartyName(),
         day(date.before(), "Not due"),
         day(date.after(), "No longer due"),
-        due.rule().id().value());
+        ReasonView.of(due.rule()));
   }
 
   private static String href(String reference, Caller caller) {

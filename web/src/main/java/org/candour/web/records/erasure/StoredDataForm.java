@@ -123,7 +123,7 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
   private Page layout(String title, StoredData stored) {
     String parent =
         scope instanceof ErasureScope.Partnership ? "Retention and legal holds" : stored.title();
-    return Page.of(caller, MenuSection.CASES, title)
+    return Page.of(caller, MenuSection.SETTINGS, title)
         .withBreadcrumbs(Link.to(parent, recordUrl(caller, scope)));
   }
 

@@ -37,7 +37,7 @@ public class RetentionListController extends AbstractController {
         retentionService.list(caller.user()).orElseThrow(NotFoundException::new);
     return PageResponses.show(
         "retention/list.vm",
-        Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE)
+        Page.of(caller, MenuSection.SETTINGS, RetentionListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
         RetentionListPage.of(all, historyService.countDueForDisposal(caller.user()), caller));
   }

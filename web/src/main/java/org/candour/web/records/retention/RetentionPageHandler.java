@@ -100,7 +100,7 @@ record RetentionPageHandler(
   }
 
   private Page layout(String title) {
-    return Page.of(caller, MenuSection.CASES, title)
+    return Page.of(caller, MenuSection.SETTINGS, title)
         .withBreadcrumbs(Link.to(RetentionListPage.TITLE, RetentionListPage.url(caller)));
   }
 

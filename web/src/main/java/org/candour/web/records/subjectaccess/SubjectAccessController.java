@@ -107,7 +107,7 @@ public class SubjectAccessController extends AbstractController {
   }
 
   private static Page layout(Caller caller, String title) {
-    return Page.of(caller, MenuSection.SUBJECT_ACCESS, title);
+    return Page.of(caller, MenuSection.SETTINGS, title);
   }
 
   private Caller allowedCaller() {

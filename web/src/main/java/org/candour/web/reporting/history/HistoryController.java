@@ -65,7 +65,7 @@ public class HistoryController extends AbstractController {
     boolean onlyDue = disposal.equals("due");
     return PageResponses.show(
         "history/list.vm",
-        Page.of(caller, MenuSection.CASES, HistoryListPage.TITLE)
+        Page.of(caller, MenuSection.SETTINGS, HistoryListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
         HistoryListPage.of(caller, reviews(caller, onlyDue, Math.max(1, page)), onlyDue));
   }

@@ -67,7 +67,8 @@ public record HistoryListPage(
 
   /** Returns the layout of a page below the list. */
   static Page subpage(Caller caller, String title) {
-    return Page.of(caller, MenuSection.CASES, title).withBreadcrumbs(Link.to(TITLE, url(caller)));
+    return Page.of(caller, MenuSection.SETTINGS, title)
+        .withBreadcrumbs(Link.to(TITLE, url(caller)));
   }
 
   static HistoryListPage of(Caller caller, ListRows.Page<PastReviewView> page, boolean onlyDue) {

@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.util.Map;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -20,7 +19,6 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.http.MaxBodySize;
-import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -30,7 +28,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a case's recommendations with their actions, and lets the business unit add more. */
+/** Shows a case's Actions and learning tab, and lets the business unit add to its action plan. */
 @Path("p/{partnership}/cases/{reference}/actions")
 @Controller
 @RequestScoped
@@ -45,17 +43,11 @@ public class ActionPlanController extends AbstractController {
     CaseView view = openCase();
     return PageResponses.show(
         "actions/plan.vm",
-        CaseHeader.subpage(view, "Recommendations and actions")
-            .withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view, "Actions and learning").withBanner(FlashMessage.textFor(done)),
         ActionPlanPage.of(
             view,
             actionService.ofCase(view.caller().user(), reference),
-            view.assessment().plan().recommendations().isEmpty()
-                ? Map.of()
-                : learningService
-                    .view(view.caller().user(), reference)
-                    .map(EarlierPanel::ofRecommendations)
-                    .orElse(Map.of()),
+            learningService.view(user(), reference),
             LondonTime.dayOf(now())));
   }
 

@@ -6,18 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.web.assurance.learning.CaseLearningPanel;
 import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
 
 /**
- * View model of a case's action plan: each recommendation with its actions, then the actions that
- * address none.
+ * View model of a case's Actions and learning tab: each recommendation with its actions, the
+ * actions that address none, and the case's learning.
  *
  * @param notifications the parties that the policy requires to be notified of the plan
  * @param add the URL for adding more; empty if the user may not add any
@@ -26,7 +28,8 @@ public record ActionPlanPage(
     CaseHeader head,
     List<Part> parts,
     List<PlanNotificationDuties.Duty> notifications,
-    String add) {
+    String add,
+    CaseLearningPanel learning) {
 
   /**
    * A recommendation with its actions.
@@ -47,10 +50,9 @@ public record ActionPlanPage(
       List<EarlierPanel.OfRecommendation> learning) {}
 
   static ActionPlanPage of(
-      CaseView view,
-      List<ActionView> actions,
-      Map<String, EarlierPanel.OfRecommendation> learning,
-      LocalDate today) {
+      CaseView view, List<ActionView> actions, Optional<CaseLearning> learning, LocalDate today) {
+    Map<String, EarlierPanel.OfRecommendation> earlier =
+        learning.map(EarlierPanel::ofRecommendations).orElse(Map.of());
     String base = url(view);
     String add = ActionView.canAddTo(view) ? base + "/add" : "";
     List<Part> parts = new ArrayList<>();
@@ -66,14 +68,18 @@ public record ActionPlanPage(
               List.of(status(view.assessment().plan(), recommendation)),
               reason(recommendation),
               add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
-              Stream.ofNullable(learning.get(id)).toList()));
+              Stream.ofNullable(earlier.get(id)).toList()));
     }
     List<ActionLine> others = lines(actions, Optional.empty(), today);
     if (!others.isEmpty()) {
       parts.add(new Part("", "", others, "", List.of(), "", "", List.of()));
     }
     return new ActionPlanPage(
-        CaseHeader.of(view, "/actions"), parts, PlanNotificationDuties.of(view), add);
+        CaseHeader.of(view, "/actions"),
+        parts,
+        PlanNotificationDuties.of(view),
+        add,
+        learning.map(CaseLearningPanel::of).orElse(CaseLearningPanel.NONE));
   }
 
   static String url(CaseView view) {

@@ -6,6 +6,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.ActionDissemination;
+import org.candour.web.common.ReasonView;
 
 /**
  * Lists whom the policy requires to be notified of an action plan. These are the notification
@@ -19,7 +20,7 @@ final class PlanNotificationDuties {
    *
    * @param state when it was done, or that it is outstanding
    */
-  public record Duty(String name, String recipients, String owner, String state, String rule) {}
+  public record Duty(String name, String recipients, String owner, String state, ReasonView rule) {}
 
   static List<Duty> of(CaseView view) {
     return view.assessment().reviews().stream()
@@ -35,6 +36,6 @@ final class PlanNotificationDuties {
         Sentence.and(duty.recipientNames()),
         duty.owner().name(),
         step.met().map(when -> "Completed on " + when.displayText()).orElse("Not started"),
-        duty.rule().id().value());
+        ReasonView.of(duty.rule()));
   }
 }

@@ -15,7 +15,7 @@ import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.QuestionControls;
 
-/** The controls of the reviewer tab, which are named like the policy's questions beside them. */
+/** The controls of the reviewer panel, which are named like the policy's questions beside them. */
 final class CommissionControls {
   private CommissionControls() {}
 

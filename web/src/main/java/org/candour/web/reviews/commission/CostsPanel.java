@@ -48,7 +48,7 @@ public record CostsPanel(
                         line.cost().costKind().label(),
                         line.description(),
                         pounds(line.cost().pence()),
-                        ReviewerPage.withdrawUrl(view, line.sequence())))
+                        ReviewerPanel.withdrawUrl(view, line.sequence())))
             .toList());
   }
 

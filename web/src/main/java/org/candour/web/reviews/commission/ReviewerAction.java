@@ -4,10 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
 
-/** What can be done from the reviewer tab. The tab's {@code form} parameter selects one. */
+/** What can be done from the reviewer panel. The {@code form} parameter selects one. */
 enum ReviewerAction {
   CANDIDATE("Add a candidate", FlashMessage.CANDIDATE_RECORDED),
   APPOINT("Appoint the reviewer", FlashMessage.REVIEWER_APPOINTED),
@@ -39,8 +40,8 @@ enum ReviewerAction {
 
   /** Returns the URL of its form. */
   String url(CaseView view, String review, String entry) {
-    return ReviewerPage.url(view)
-        + "?form="
+    return CaseHeader.url(view.caller(), view.reference())
+        + "/reviewer?form="
         + code()
         + "&review="
         + Urls.encode(review)

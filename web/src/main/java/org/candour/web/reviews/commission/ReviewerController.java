@@ -19,9 +19,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
-import org.candour.application.reviews.documents.DocumentService;
-import org.candour.application.reviews.documents.DocumentView;
-import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
@@ -33,20 +30,16 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The reviewer tab of a case and its forms. Those who commission the review see candidates and
- * costs; the reviewer sees their workspace.
- */
+/** The forms for appointing, paying and writing to a reviewer. They open from the Report tab. */
 @Path("p/{partnership}/cases/{reference}/reviewer")
 @Controller
 @RequestScoped
 public class ReviewerController extends AbstractController {
   @Inject CommissionService commissionService;
-  @Inject DocumentService documentService;
   @Inject EmailAvailability email;
   @Inject HttpServletRequest request;
 
-  /** The form to show or submit; empty for the tab itself. */
+  /** The form to show or submit. */
   @QueryParam("form")
   @DefaultValue("")
   String form = "";
@@ -59,6 +52,9 @@ public class ReviewerController extends AbstractController {
   @DefaultValue("")
   String entry = "";
 
+  /** View model of the page that hands over an invitation link. */
+  public record InvitedPage(CaseHeader head, List<InvitationLinkPage> links) {}
+
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     CommissionView view = open();
@@ -66,12 +62,9 @@ public class ReviewerController extends AbstractController {
     if (!caseView.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caseView.caller(), caseView, null);
     }
-    if (view.reviews().isEmpty()) {
-      return PageResponses.redirectTo(CaseHeader.url(caseView.caller(), caseView.reference()));
-    }
     return selection(view)
         .map(selection -> flow(selection, FormData.empty()).show())
-        .orElseGet(() -> tab(view, List.of(), FlashMessage.textFor(done)));
+        .orElseGet(() -> PageResponses.movedTo(ReviewerPanel.url(caseView), "#reviewer", done));
   }
 
   @POST
@@ -81,7 +74,7 @@ public class ReviewerController extends AbstractController {
     Optional<ReviewerSelection> found = selection(view);
     if (found.isEmpty()) {
       return PageResponses.redirectTo(
-          ReviewerPage.url(view.caseView()), FlashMessage.FORM_UNAVAILABLE);
+          ReviewerPanel.url(view.caseView()), FlashMessage.FORM_UNAVAILABLE);
     }
     ReviewerSelection selection = found.get();
     return flow(selection, data)
@@ -131,31 +124,18 @@ public class ReviewerController extends AbstractController {
   /** An invitation link is available only now, so its page cannot follow a redirect. */
   private Response confirm(ReviewerAction action, CommissionView after) {
     if (after.link().isPresent()) {
-      return tab(
-          after,
-          List.of(InvitationLinkPage.of(after.link().get(), request)),
-          "The reviewer has been appointed.");
+      return PageResponses.show(
+          "commission/invited.vm",
+          CaseHeader.subpage(after.caseView(), "Invite the reviewer")
+              .withBanner("The reviewer has been appointed."),
+          new InvitedPage(
+              CaseHeader.of(after.caseView(), "/report"),
+              List.of(InvitationLinkPage.of(after.link().get(), request))));
     }
-    return PageResponses.redirectTo(ReviewerPage.url(after.caseView()), action.confirmation());
+    return PageResponses.redirectTo(ReviewerPanel.url(after.caseView()), action.confirmation());
   }
 
   private CommissionView open() {
     return commissionService.view(user(), reference).orElseThrow(NotFoundException::new);
-  }
-
-  private Response tab(CommissionView view, List<InvitationLinkPage> links, String banner) {
-    boolean isReviewer = view.reviews().stream().anyMatch(CommissionView.OfReview::ownReview);
-    List<DocumentView> documents =
-        isReviewer
-            ? documentService
-                .view(view.caseView().caller().user(), reference)
-                .map(DocumentsView::documents)
-                .orElse(List.of())
-            : List.of();
-    ReviewerPage page = ReviewerPage.of(view, documents, links);
-    return PageResponses.show(
-        "commission/reviewer.vm",
-        CaseHeader.subpage(view.caseView(), page.heading()).withBanner(banner),
-        page);
   }
 }

@@ -13,7 +13,7 @@ import org.candour.web.common.form.FormFrame;
 import org.candour.web.common.form.QuestionControls;
 
 /**
- * The action that the query of the reviewer tab selects, and what it applies to.
+ * The action that the query of the reviewer panel selects, and what it applies to.
  *
  * @param entry the sequence number of a candidate or request, or the id of an appointment
  */
@@ -64,6 +64,6 @@ record ReviewerSelection(
         review.review().type().name() + ", " + caseView.reference(),
         action.heading(),
         action.url(caseView, review.id(), entry),
-        ReviewerPage.url(caseView));
+        ReviewerPanel.url(caseView));
   }
 }

@@ -22,7 +22,7 @@ public final class DocumentUrls {
     return CaseHeader.url(view.caller(), view.reference()) + Urls.of("files", version.file().id());
   }
 
-  static String templates(Caller caller) {
+  public static String templates(Caller caller) {
     return Urls.of("p", caller.user().partnership().value(), "document-templates");
   }
 

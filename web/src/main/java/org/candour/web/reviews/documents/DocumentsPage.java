@@ -7,24 +7,23 @@ import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.letters.LettersView;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.PaperLine;
 import org.candour.web.cases.files.FilesPage;
 import org.candour.web.cases.letters.LettersPage;
 import org.candour.web.common.Urls;
 import org.candour.web.reviews.reports.LetterheadPage;
-import org.candour.web.reviews.reports.ReportSummary;
 
 /**
- * View model of a case's documents.
+ * View model of a case's Documents tab: its packs, papers, files and letters.
  *
  * @param packs links to the packs of the case's meetings and reviews
- * @param papers links to the papers that the framework compiles from answers
+ * @param papers the papers that the framework compiles from answers, with any that are restricted
  * @param letterheadHref the URL for setting the letterhead; empty if the user cannot
  */
 public record DocumentsPage(
     CaseHeader head,
-    List<ReportSummary> reports,
     List<Item> packs,
-    List<Item> papers,
+    List<PaperLine> papers,
     LettersPage letters,
     FilesPage files,
     String letterheadHref) {
@@ -37,18 +36,9 @@ public record DocumentsPage(
     String base = CaseHeader.url(view.caller(), view.reference());
     return new DocumentsPage(
         CaseHeader.of(view, "/documents"),
-        view.assessment().reviews().stream()
-            .flatMap(review -> ReportSummary.of(view, review).stream())
-            .toList(),
         packs(view, base),
         view.papers().stream()
-            .filter(paper -> paper.against().isEmpty())
-            .map(
-                paper ->
-                    new Item(
-                        paper.paper().name(),
-                        paper.draftUntil().isPresent() ? "Draft" : "",
-                        base + Urls.of("reviews", paper.review(), "papers", paper.paper().id())))
+            .map(paper -> PaperLine.below(base + Urls.of("reviews", paper.review()), paper))
             .toList(),
         LettersPage.of(new LettersView(view, Addressee.all(view))),
         FilesPage.of(files),

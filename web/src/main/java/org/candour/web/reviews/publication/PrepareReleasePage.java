@@ -38,10 +38,10 @@ public record PrepareReleasePage(
     List<String> currentThemes =
         release.status().latest().map(edition -> edition.content().themes()).orElse(List.of());
     return new PrepareReleasePage(
-        CaseHeader.of(view, "/publication"),
+        CaseHeader.of(view, "/report"),
         correction ? "Prepare a corrected edition" : firstHeading,
         PublicationUrls.release(view, release),
-        PublicationUrls.tab(view),
+        PublicationUrls.page(view),
         ((Step.Obligation) release.step().step()).answers(),
         release.offered().stream().map(file -> fileOption(release, file)).toList(),
         acceptsAttachment ? PublicationUrls.attach(view, release) : "",

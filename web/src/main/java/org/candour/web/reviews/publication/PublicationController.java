@@ -25,17 +25,17 @@ import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a case's Publication tab. */
+/** Shows a case's publication page, which opens from its Report tab. */
 @Path("p/{partnership}/cases/{reference}/publication")
 @Controller
 @RequestScoped
 public class PublicationController extends AbstractController {
   @Inject PublicationService publications;
 
-  /** Shows the tab. {@code open} selects the release whose form is shown, as review/step. */
+  /** Shows the page. {@code open} selects the release whose form is shown, as review/step. */
   @GET
   @Heavy
-  public Response tab(
+  public Response show(
       @QueryParam("open") @DefaultValue("") String open,
       @QueryParam("done") @Nullable String done) {
     Optional<PublicationView> found = publications.view(user(), reference);
@@ -45,7 +45,7 @@ public class PublicationController extends AbstractController {
         throw new NotFoundException();
       }
       return PageResponses.redirectTo(
-          DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.tab(view)));
+          DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.page(view)));
     }
     String[] key = open.split("/", 2);
     Optional<ReviewStepKey> selected =

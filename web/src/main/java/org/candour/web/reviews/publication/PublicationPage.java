@@ -14,7 +14,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormView;
 
 /**
- * View model of a case's Publication tab.
+ * View model of a case's publication page, which opens from its Report tab.
  *
  * @param settingsHref the page that turns the public page on or off; empty if the user cannot
  * @param datesNow the family's dates that are close to today
@@ -42,7 +42,7 @@ public record PublicationPage(
             .filter(key -> view.release(key.review(), key.step()).isPresent())
             .or(() -> firstDraft(view));
     return new PublicationPage(
-        CaseHeader.of(view.caseView(), "/publication"),
+        CaseHeader.of(view.caseView(), "/report"),
         view.publicPage(),
         caller.canManageSettings() ? PublicationUrls.settings(caller) : "",
         near.stream().map(PublicationPage::describe).toList(),

@@ -13,8 +13,14 @@ import org.candour.web.common.Urls;
 final class PublicationUrls {
   private PublicationUrls() {}
 
-  static String tab(CaseView view) {
+  static String page(CaseView view) {
     return CaseHeader.url(view.caller(), view.reference()) + "/publication";
+  }
+
+  /** Returns the publication page with the form of this release open. */
+  static String page(CaseView view, ReleaseView release) {
+    ReviewStepKey key = release.status().key();
+    return page(view) + "?open=" + Urls.encode(key.review() + "/" + key.step());
   }
 
   static String release(CaseView view, ReleaseView release) {

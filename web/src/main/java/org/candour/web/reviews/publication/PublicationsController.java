@@ -56,7 +56,7 @@ public class PublicationsController extends AbstractController {
         publicPage.settings(user()).orElseThrow(NotFoundException::new);
     return new FormPage(
         "publication/publications.vm",
-        Page.of(settings.caller(), MenuSection.WORK, "Publications")
+        Page.of(settings.caller(), MenuSection.BUSINESS, "Publications")
             .withBanner(FlashMessage.textFor(done)),
         PublicationsPage.of(settings));
   }

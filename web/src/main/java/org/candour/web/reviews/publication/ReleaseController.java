@@ -61,7 +61,7 @@ public class ReleaseController extends AbstractController {
     PublicationView view = view();
     ReleaseView release = release(view);
     if (!release.canPrepare()) {
-      return PageResponses.redirectTo(PublicationUrls.tab(view.caseView()));
+      return PageResponses.redirectTo(PublicationUrls.page(view.caseView()));
     }
     return PrepareReleaseForm.flow(() -> preparePage(view, release))
         .show(PrepareReleaseForm.initial(view.caseView(), release));
@@ -78,7 +78,7 @@ public class ReleaseController extends AbstractController {
       case "prepare" -> prepare(data);
       case "submit" ->
           submit(
-              tabFlow(),
+              pageFlow(),
               data,
               new PublicationCommand.SubmitRelease(
                   review,
@@ -90,20 +90,20 @@ public class ReleaseController extends AbstractController {
               FlashMessage.RELEASE_SUBMITTED);
       case "confirm" ->
           submit(
-              tabFlow(),
+              pageFlow(),
               data,
               new PublicationCommand.ConfirmRelease(review, step, draft),
               FlashMessage.RELEASE_CONFIRMED);
       case "return" ->
           submit(
-              tabFlow(),
+              pageFlow(),
               data,
               new PublicationCommand.ReturnRelease(review, step, draft, reason),
               FlashMessage.RELEASE_RETURNED);
       case "publish" -> publish(draft, data);
       case "keep" ->
           submit(
-              tabFlow(),
+              pageFlow(),
               data,
               new PublicationCommand.KeepRelease(review, step),
               FlashMessage.RELEASE_KEPT);
@@ -133,7 +133,7 @@ public class ReleaseController extends AbstractController {
   private Response publish(long draft, FormData data) {
     PublicationView view = view();
     FormFlow flow =
-        tabFlow().version(view.caseView().tag()).acceptingPastEvent().refusalAt("why", "why");
+        pageFlow().version(view.caseView().tag()).acceptingPastEvent().refusalAt("why", "why");
     FormAnswers answers =
         FormAnswers.allowingDepartures(
             release(view).questions(view.caseView().assessment().facts()), data);
@@ -162,7 +162,7 @@ public class ReleaseController extends AbstractController {
     PublicationView view = view();
     return release(view).canWithdraw()
         ? withdrawalFlow(view).show()
-        : PageResponses.redirectTo(PublicationUrls.tab(view.caseView()));
+        : PageResponses.redirectTo(PublicationUrls.page(view.caseView()));
   }
 
   /** Not marked as heavy, so that a busy service never turns a withdrawal away. */
@@ -195,8 +195,8 @@ public class ReleaseController extends AbstractController {
         .controls(URGENT, REASON, CommandOptionFields.OVERRIDE_REASON);
   }
 
-  /** Showing the tab searches every file, so it is loaded only if the form fails. */
-  private FormFlow tabFlow() {
+  /** Showing the page searches every file, so it is loaded only if the form fails. */
+  private FormFlow pageFlow() {
     Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review, step));
     return FormFlow.of(form -> PublicationController.page(searchedView(), key, form, null))
         .reloading(() -> PublicationController.flow(searchedView(), key, null))
@@ -210,7 +210,7 @@ public class ReleaseController extends AbstractController {
     return flow.submit(
         data,
         options -> publications.execute(user(), reference, command, options),
-        view -> PageResponses.redirectTo(PublicationUrls.tab(view.caseView()), message));
+        view -> PageResponses.redirectTo(PublicationUrls.page(view.caseView()), message));
   }
 
   private PublicationView searchedView() {

@@ -101,15 +101,11 @@ public record ReleasePanel(
     String next = next(view, release);
     boolean unpublished = status.editions().isEmpty() && !release.isRuledOut();
     return new ReleasePanel(
-        view.releases().stream().anyMatch(other -> !other.review().equals(release.review()))
-            ? release.step().step().taskName() + ": " + release.review().type().name()
-            : release.step().step().taskName(),
+        heading(view, release),
         tag(release),
         active || next.equals("PREPARE") || next.equals("NONE") ? next : "OPEN",
         PublicationUrls.release(caseView, release),
-        PublicationUrls.tab(caseView)
-            + "?open="
-            + Urls.encode(status.key().review() + "/" + status.key().step()),
+        PublicationUrls.page(caseView, release),
         release.canReportAsPast()
             ? MeetingTaskLinks.manualUrl(
                 CaseHeader.url(caseView.caller(), caseView.reference()),
@@ -153,7 +149,13 @@ public record ReleasePanel(
         matchReason);
   }
 
-  private static Tag tag(ReleaseView release) {
+  static String heading(PublicationView view, ReleaseView release) {
+    return view.releases().stream().anyMatch(other -> !other.review().equals(release.review()))
+        ? release.step().step().taskName() + ": " + release.review().type().name()
+        : release.step().step().taskName();
+  }
+
+  static Tag tag(ReleaseView release) {
     ReleaseStatus status = release.status();
     if (status.draft().isEmpty() || release.isRuledOut()) {
       if (status.live().isPresent()) {
@@ -193,7 +195,7 @@ public record ReleasePanel(
     return release.isReadyToPublish() ? "PUBLISH" : "SUBMIT";
   }
 
-  private static List<String> progress(CaseView view, ReleaseView release) {
+  static List<String> progress(CaseView view, ReleaseView release) {
     ReleaseStatus status = release.status();
     List<String> lines = new ArrayList<>();
     status.draft().ifPresent(draft -> lines.add("Prepared " + by(view, draft.entry()) + "."));

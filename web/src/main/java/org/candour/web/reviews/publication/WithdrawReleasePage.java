@@ -19,9 +19,9 @@ public record WithdrawReleasePage(
   static WithdrawReleasePage of(PublicationView view, ReleaseView release) {
     CaseView caseView = view.caseView();
     return new WithdrawReleasePage(
-        CaseHeader.of(caseView, "/publication"),
+        CaseHeader.of(caseView, "/report"),
         PublicationUrls.release(caseView, release) + "/withdraw",
-        PublicationUrls.tab(caseView),
+        PublicationUrls.page(caseView),
         release.published().map(ReleaseRow::title).orElse(""),
         release.earliestRemoval().filter(view.today()::isBefore).map(LondonTime::format).orElse(""),
         release.published().map(ReleaseRow::address).orElse(""));

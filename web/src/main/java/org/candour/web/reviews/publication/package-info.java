@@ -1,4 +1,4 @@
-/** The Publication tab of a case, and the public page with its feed. */
+/** The publication page of a case, and the public page with its feed. */
 @NullMarked
 package org.candour.web.reviews.publication;
 

@@ -19,7 +19,7 @@ class SubjectAccessPagesTest {
   private static final Page LAYOUT =
       Page.of(
           CasePageFixture.all().findFirst().orElseThrow().caller(),
-          MenuSection.SUBJECT_ACCESS,
+          MenuSection.SETTINGS,
           "Subject access");
   private static final SubjectAccessForm REQUEST =
       new SubjectAccessForm(TestPageRenderer.formData("names", "Ann Reed"));

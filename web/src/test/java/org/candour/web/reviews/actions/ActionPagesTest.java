@@ -113,7 +113,7 @@ class ActionPagesTest {
         TestPageRenderer.page(
             "actions/plan.vm",
             CaseHeader.subpage(view, "Actions"),
-            ActionPlanPage.of(view, List.of(action(view)), Map.of(), TODAY));
+            ActionPlanPage.of(view, List.of(action(view)), Optional.empty(), TODAY));
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
     assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
     assertTrue(html.contains("Who must be notified"), html);

@@ -7,32 +7,55 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FilesView;
+import org.candour.engine.access.PaperStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The Documents tab")
 class DocumentsPageTest {
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void leads_to_the_report_only_where_the_framework_has_one(CasePageFixture scene) {
-    CaseView view = scene.advance().view();
+  private static String html(CaseView view) {
     FilesView files =
         new FilesView(
             view.caller(), Optional.of(view), Optional.empty(), List.of(), 1024, true, Set.of());
+    return TestPageRenderer.page(
+        "documents/documents.vm", CaseHeader.subpage(view, "Documents"), DocumentsPage.of(files));
+  }
 
-    String html =
-        TestPageRenderer.page(
-            "documents/documents.vm",
-            CaseHeader.subpage(view, "Documents"),
-            DocumentsPage.of(files));
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void lists_the_letters_and_leaves_the_report_to_its_own_tab(CasePageFixture scene) {
+    assertThat(html(scene.advance().view()))
+        .contains("/letters/referrer?format=pdf")
+        .doesNotContain("/reviews/review-1/report\"");
+  }
 
-    assertThat(html.contains("/reviews/review-1/report\""))
-        .isEqualTo(scene.type.report().isPresent());
-    assertThat(html).contains("/letters/referrer?format=pdf");
+  @Test
+  void names_a_restricted_paper_and_its_readers_without_linking_to_it() {
+    CasePageFixture scene =
+        CasePageFixture.all()
+            .filter(
+                each ->
+                    each.seenFrom("no-such-seat").papers().stream()
+                        .anyMatch(paper -> !paper.against().isEmpty() && !paper.seenBy().isEmpty()))
+            .findFirst()
+            .orElseThrow();
+    CaseView outsiders = scene.seenFrom("no-such-seat");
+    PaperStatus paper =
+        outsiders.papers().stream()
+            .filter(each -> !each.against().isEmpty())
+            .findFirst()
+            .orElseThrow();
+    String link = "/papers/" + paper.paper().id() + "\"";
+
+    assertThat(html(scene.view())).contains(link);
+    assertThat(html(outsiders))
+        .contains(paper.paper().name(), "Restricted. Who can see it: " + paper.seenBy().get(0))
+        .doesNotContain(link);
   }
 }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
@@ -27,7 +26,6 @@ import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -170,40 +168,6 @@ class HomePageTest {
 
   private static LiveReviews only(LiveReviews.Review review, long total) {
     return new LiveReviews(List.of(review), total, 0, 0, List.of(), false);
-  }
-
-  @Test
-  void each_role_has_its_own_menu() {
-    Function<PrimaryRole, List<String>> menu =
-        role ->
-            Page.of(caller(role), MenuSection.WORK, "").menu().stream().map(Link::text).toList();
-
-    assertThat(menu.apply(PrimaryRole.BUSINESS_UNIT))
-        .containsExactly(
-            "Home",
-            "Overview",
-            "Cases",
-            "Meetings",
-            "Business",
-            "Actions",
-            "Learning",
-            "People",
-            "Policy");
-    assertThat(menu.apply(PrimaryRole.CHAIR))
-        .containsExactly(
-            "Home",
-            "Overview",
-            "Approvals",
-            "Cases",
-            "Meetings",
-            "Business",
-            "Actions",
-            "Learning");
-    assertThat(menu.apply(PrimaryRole.MEMBER))
-        .containsExactly("Home", "Meetings", "Cases", "Business", "Actions", "Learning");
-    assertThat(menu.apply(PrimaryRole.AGENCY_CONTACT))
-        .containsExactly("Requests", "Actions", "Learning");
-    assertThat(menu.apply(PrimaryRole.SCRUTINEER)).contains("Scrutiny", "Compare");
   }
 
   @Test

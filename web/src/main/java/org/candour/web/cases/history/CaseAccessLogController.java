@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.history;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,6 +13,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.audittrail.AuditTrailService;
+import org.candour.web.cases.CaseAccessLogPage;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
@@ -33,6 +35,6 @@ public class CaseAccessLogController extends AbstractController {
     return PageResponses.show(
         "cases/readings.vm",
         CaseHeader.subpage(view, view.title() + ": access log"),
-        CaseAccessLogPage.of(CaseHeader.of(view, "/readings"), rows));
+        CaseAccessLogPage.of(view, rows));
   }
 }

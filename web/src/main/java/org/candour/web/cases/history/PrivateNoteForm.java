@@ -1,4 +1,4 @@
-package org.candour.web.cases.notes;
+package org.candour.web.cases.history;
 
 import java.time.LocalDate;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package org.candour.web.cases.notes;
+package org.candour.web.cases.history;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -11,18 +11,14 @@ import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;
 
 /**
- * View model of the Notes tab: the shared notes, and the user's private notes and tasks.
+ * View model of the notes on the History tab: the shared notes, and the user's private notes and
+ * tasks.
  *
  * @param editing whether the form edits an existing note
  * @param canSave whether notes can be saved; false if the partnership is closed
  */
-public record NotesPage(
-    CaseHeader head,
-    String address,
-    List<Group> groups,
-    boolean editing,
-    boolean canSave,
-    SharedNotesPanel shared) {
+public record NotesPanel(
+    String address, List<Group> groups, boolean editing, boolean canSave, SharedNotesPanel shared) {
 
   /** Either the open tasks or all other notes. */
   public record Group(String heading, List<Line> lines) {}
@@ -45,7 +41,7 @@ public record NotesPage(
       boolean done,
       String at) {}
 
-  static NotesPage of(CaseView view, List<PrivateNote> notes, boolean editing, LocalDate today) {
+  static NotesPanel of(CaseView view, List<PrivateNote> notes, boolean editing, LocalDate today) {
     String address = address(view);
     List<Group> groups =
         Stream.of(
@@ -53,16 +49,11 @@ public record NotesPage(
                 new Group("Your notes", lines(notes, false, address, today)))
             .filter(group -> !group.lines().isEmpty())
             .toList();
-    return new NotesPage(
-        CaseHeader.of(view, "/notes"),
-        address,
-        groups,
-        editing,
-        !view.caller().closed(),
-        SharedNotesPanel.of(view));
+    return new NotesPanel(
+        address, groups, editing, !view.caller().closed(), SharedNotesPanel.of(view));
   }
 
-  static String address(CaseView view) {
+  private static String address(CaseView view) {
     return CaseHeader.url(view.caller(), view.reference()) + "/notes";
   }
 

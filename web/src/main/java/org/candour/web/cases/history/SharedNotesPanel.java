@@ -1,4 +1,4 @@
-package org.candour.web.cases.notes;
+package org.candour.web.cases.history;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;

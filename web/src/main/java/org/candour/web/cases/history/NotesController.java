@@ -1,4 +1,4 @@
-package org.candour.web.cases.notes;
+package org.candour.web.cases.history;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,20 +16,19 @@ import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.common.command.NoteCommand;
+import org.candour.application.common.store.ReadKind;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
-/** The Notes tab of a case: its shared notes, and the user's private notes and tasks. */
+/** The forms on the History tab for shared notes, and for the user's private notes and tasks. */
 @Path("p/{partnership}/cases/{reference}/notes")
 @Controller
 @RequestScoped
@@ -39,18 +38,18 @@ public class NotesController extends AbstractController {
   @Inject NoteService noteService;
   @Inject SharedNoteService sharedNoteService;
 
-  /** Lists the notes. The {@code note} parameter selects one for editing. */
+  /** Shows the tab with the form for the note that the query names, or else redirects to it. */
   @GET
   public Response notes(
       @QueryParam("note") @DefaultValue("") String note,
       @QueryParam("done") @Nullable String done) {
-    CaseView view = openCase();
-    Optional<List<PrivateNote>> notes = noteService.list(user(), reference);
-    if (notes.isEmpty()) {
-      return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
+    CaseView view = openCase(ReadKind.HISTORY);
+    Optional<List<PrivateNote>> notes = noteService.list(user(), reference, ReadKind.HISTORY);
+    if (note.isEmpty() || notes.isEmpty()) {
+      return PageResponses.movedTo(HistoryTab.url(view), "", done);
     }
     Optional<PrivateNote> edited = findNote(notes.get(), note);
-    return flow(view, notes.get(), edited.isPresent(), FlashMessage.textFor(done))
+    return flow(view, notes.get(), edited.isPresent())
         .show(edited.map(PrivateNoteForm::prefill).orElseGet(FormData::empty));
   }
 
@@ -60,15 +59,16 @@ public class NotesController extends AbstractController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    CaseView view = openCase();
-    List<PrivateNote> notes = noteService.list(user(), reference).orElseGet(List::of);
+    CaseView view = openCase(ReadKind.HISTORY);
+    List<PrivateNote> notes =
+        noteService.list(user(), reference, ReadKind.HISTORY).orElseGet(List::of);
     if (data.is("do", "share")) {
       return share(view, notes, data);
     }
     PrivateNoteForm note =
         new PrivateNoteForm(data, findNote(notes, data.text(PrivateNoteForm.NOTE)));
     FormFlow flow =
-        flow(view, notes, note.before().isPresent(), "")
+        flow(view, notes, note.before().isPresent())
             .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
     return flow.ifValid(data, () -> save(view, note, flow));
   }
@@ -78,7 +78,7 @@ public class NotesController extends AbstractController {
         .save(user(), reference, note.id(), note.text(), note.dueDate(), note.done())
         .isPresent()) {
       return PageResponses.redirectTo(
-          NotesPage.address(view), note.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED);
+          HistoryTab.url(view), note.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED);
     }
     String message =
         view.erased().isPresent()
@@ -90,13 +90,13 @@ public class NotesController extends AbstractController {
 
   private Response share(CaseView view, List<PrivateNote> notes, FormData data) {
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(data.text(SHARED_TEXT));
-    return flow(view, notes, false, "")
+    return flow(view, notes, false)
         .refusals(
             reasons -> reasons.stream().map(reason -> FieldError.of(reason, SHARED_TEXT)).toList())
         .submit(
             data,
             options -> sharedNoteService.add(user(), reference, command, options),
-            NotesPage.address(view),
+            HistoryTab.url(view),
             FlashMessage.NOTE_SHARED);
   }
 
@@ -104,12 +104,7 @@ public class NotesController extends AbstractController {
     return notes.stream().filter(note -> note.id().equals(id)).findFirst();
   }
 
-  private FormFlow flow(CaseView view, List<PrivateNote> notes, boolean editing, String banner) {
-    return FormFlow.of(
-        form ->
-            new FormPage(
-                "notes/notes.vm",
-                CaseHeader.subpage(view, "Notes").withBanner(banner),
-                NotesPage.of(view, notes, editing, LondonTime.dayOf(now()))));
+  private FormFlow flow(CaseView view, List<PrivateNote> notes, boolean editing) {
+    return HistoryTab.flow(view, NotesPanel.of(view, notes, editing, LondonTime.dayOf(now())), "");
   }
 }

@@ -3,50 +3,23 @@ package org.candour.web.reviews.documents;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.documents.DocumentView;
-import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.cases.CaseHeader;
 
-/** View model of a case's Report tab: the documents of each review and where they stand. */
-public record ReportTabPage(CaseHeader head, List<Review> reviews, String templatesHref) {
-
-  /** The documents of one review. */
-  public record Review(String name, List<Card> documents) {}
-
-  /**
-   * One document.
-   *
-   * @param versions the approved version and the latest; for agencies' documents, the latest of
-   *     each
-   * @param comments how far its comments have come; empty if it has not been circulated
-   */
-  public record Card(
-      String name, String href, String owner, List<VersionLine> versions, String comments) {}
-
-  static ReportTabPage of(DocumentsView all) {
-    CaseView view = all.caseView();
-    return new ReportTabPage(
-        CaseHeader.of(view, "/report"),
-        view.assessment().reviews().stream()
-            .map(
-                review ->
-                    new Review(
-                        review.type().name(),
-                        all.of(review.review()).stream()
-                            .map(document -> card(view, document))
-                            .toList()))
-            .filter(review -> !review.documents().isEmpty())
-            .toList(),
-        DocumentUrls.templates(view.caller()));
-  }
-
-  private static Card card(CaseView view, DocumentView document) {
+/**
+ * One document of a review, and where it stands.
+ *
+ * @param versions the approved version and the latest; for agencies' documents, the latest of each
+ * @param comments how far its comments have come; empty if it has not been circulated
+ */
+public record DocumentCard(
+    String name, String href, String owner, List<VersionLine> versions, String comments) {
+  public static DocumentCard of(CaseView view, DocumentView document) {
     List<DocumentView.Version> current =
         document.versions().stream()
             .filter(version -> version.status() != DocumentView.Status.REPLACED)
             .toList();
-    return new Card(
+    return new DocumentCard(
         document.document().name(),
         DocumentUrls.page(
             view.caller(), view.reference(), document.review(), document.document().id()),

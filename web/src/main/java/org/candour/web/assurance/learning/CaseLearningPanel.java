@@ -15,12 +15,11 @@ import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.meetings.MeetingTaskLinks;
 
-/**
- * View model of a case's Learning tab.
- *
- * @param links the survey links to hand over, each under its recipient's address
- */
-public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> reviews) {
+/** View model of the learning on a case's Actions and learning tab. */
+public record CaseLearningPanel(List<Review> reviews) {
+  /** The panel of a reader who reads no review in full. */
+  public static final CaseLearningPanel NONE = new CaseLearningPanel(List.of());
+
   /**
    * The learning of one review. A URL that the reader cannot use is empty.
    *
@@ -36,15 +35,11 @@ public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> r
       List<Link> tasks,
       List<CoursePanel> course) {}
 
-  /** A finding or recommendation, with earlier ones beside it. */
+  /** A finding, with earlier ones beside it. Recommendations are shown with their actions. */
   public record Entry(LearningItemCard item, List<Link> links, EarlierPanel earlier) {}
 
-  static CaseLearningPage of(CaseLearning learning, UnaryOperator<String> absolute) {
-    return new CaseLearningPage(
-        CaseHeader.of(learning.caseView(), "/learning"),
-        learning.links().stream()
-            .map(link -> Link.to(link.address(), absolute.apply(link.path())))
-            .toList(),
+  public static CaseLearningPanel of(CaseLearning learning) {
+    return new CaseLearningPanel(
         learning.reviews().stream().map(review -> review(learning, review)).toList());
   }
 
@@ -60,6 +55,7 @@ public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> r
         url.apply(FindingForm.NAME),
         url.apply(EventForms.ARRANGE),
         review.entries().stream()
+            .filter(entry -> !entry.item().recommendation())
             .map(
                 entry ->
                     new Entry(
@@ -74,24 +70,14 @@ public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> r
 
   private static List<Link> links(
       CaseView view, CaseLearning.OfReview review, CaseLearning.Entry entry) {
-    UnaryOperator<String> url =
-        form ->
-            LearningUrls.form(
-                view.caller(), view.reference(), review.id(), form, entry.item().id());
-    return entry
-        .finding()
-        .map(
-            finding ->
-                Stream.of(
-                        Link.to("Change", url.apply(FindingForm.NAME)),
-                        Link.to("Withdraw", withdrawUrl(view, finding.sequence())))
-                    .filter(link -> !link.href().isEmpty())
-                    .toList())
-        .orElse(
-            List.of(
-                Link.to(
-                    entry.item().themes().isEmpty() ? "Choose themes" : "Change themes",
-                    url.apply(RecommendationThemesForm.NAME))));
+    String change =
+        LearningUrls.form(
+            view.caller(), view.reference(), review.id(), FindingForm.NAME, entry.item().id());
+    String withdraw =
+        entry.finding().map(finding -> withdrawUrl(view, finding.sequence())).orElse("");
+    return Stream.of(Link.to("Change", change), Link.to("Withdraw", withdraw))
+        .filter(link -> !link.href().isEmpty())
+        .toList();
   }
 
   private static List<Link> tasks(CaseView view, CaseLearning.OfReview review) {

@@ -1,4 +1,4 @@
-package org.candour.web.cases.notes;
+package org.candour.web.cases.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
@@ -13,15 +13,13 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.PrivateNote;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The Notes tab")
-class NotesPageTest {
+@DisplayName("The notes on the History tab")
+class NotesPanelTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 3, 16);
   private static final PrivateNote TASK =
       new PrivateNote(
@@ -31,12 +29,8 @@ class NotesPageTest {
 
   private static FormFlow flow(boolean editing) {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
-    FormPage page =
-        new FormPage(
-            "notes/notes.vm",
-            CaseHeader.subpage(view, "Notes"),
-            NotesPage.of(view, List.of(TASK, NOTE), editing, TODAY));
-    return FormFlow.of(form -> page).controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
+    return HistoryTab.flow(view, NotesPanel.of(view, List.of(TASK, NOTE), editing, TODAY), "")
+        .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
   }
 
   @Test

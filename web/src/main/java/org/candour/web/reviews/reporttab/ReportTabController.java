@@ -1,4 +1,4 @@
-package org.candour.web.reviews.documents;
+package org.candour.web.reviews.reporttab;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -6,31 +6,44 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.application.reviews.publication.PublicationService;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.jspecify.annotations.Nullable;
 
-/** Shows the documents of a case's reviews. */
+/** Shows a case's Report tab. */
 @Path("p/{partnership}/cases/{reference}/report")
 @Controller
 @RequestScoped
 public class ReportTabController extends AbstractController {
   @Inject DocumentService documentService;
+  @Inject CommissionService commissionService;
+  @Inject PublicationService publicationService;
 
   @GET
-  public Response tab() {
-    DocumentsView all = documentService.view(user(), reference).orElseThrow(NotFoundException::new);
-    CaseView view = all.caseView();
+  public Response tab(@QueryParam("done") @Nullable String done) {
+    DocumentsView documents =
+        documentService.view(user(), reference).orElseThrow(NotFoundException::new);
+    CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
       String here = CaseHeader.url(view.caller(), view.reference()) + "/report";
       return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
     return PageResponses.show(
-        "documents/report.vm", CaseHeader.subpage(view, "Report"), ReportTabPage.of(all));
+        "reporttab/report.vm",
+        CaseHeader.subpage(view, "Report").withBanner(FlashMessage.textFor(done)),
+        ReportTabPage.of(
+            documents,
+            commissionService.view(user(), reference).orElseThrow(NotFoundException::new),
+            publicationService.viewWithoutSearch(user(), reference)));
   }
 }

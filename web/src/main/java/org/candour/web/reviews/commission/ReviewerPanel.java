@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.commission.CommissionView;
-import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.time.LondonTime;
@@ -13,16 +12,14 @@ import org.candour.engine.commission.Commission;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.people.InvitationLinkPage;
 
-/** View model of the tab for those who appoint, supervise and pay the reviewer. */
-public record ReviewerPage(
-    CaseHeader head,
-    List<Section> reviews,
-    List<WorkspacePanel> workspaces,
-    List<InvitationLinkPage> links) {
-  static final String PATH = "/reviewer";
-
+/**
+ * View model of the reviewers and costs on the Report tab.
+ *
+ * @param reviews the reviews as they appear to those who appoint, supervise and pay the reviewer
+ * @param workspaces those of which the reader is the reviewer
+ */
+public record ReviewerPanel(List<Section> reviews, List<WorkspacePanel> workspaces) {
   /**
    * One review. The URL of an action is empty if the user cannot take it.
    *
@@ -43,7 +40,12 @@ public record ReviewerPage(
       String candidateUrl,
       String budgetUrl,
       String costUrl,
-      String requestUrl) {}
+      String requestUrl) {
+    /** Whether the reader has an amount to see, or may record one. */
+    public boolean showsCosts() {
+      return !costs.lines().isEmpty() || !costUrl.isEmpty();
+    }
+  }
 
   /** A present or former reviewer. */
   public record ReviewerLine(
@@ -72,28 +74,22 @@ public record ReviewerPage(
 
   private record Tag(String text, String colour) {}
 
-  static ReviewerPage of(
-      CommissionView view, List<DocumentView> documents, List<InvitationLinkPage> links) {
+  public static ReviewerPanel of(CommissionView view) {
     CaseView caseView = view.caseView();
-    return new ReviewerPage(
-        CaseHeader.of(caseView, PATH),
+    return new ReviewerPanel(
         view.reviews().stream()
             .filter(review -> !review.ownReview())
             .map(review -> section(caseView, review))
             .toList(),
         view.reviews().stream()
             .filter(CommissionView.OfReview::ownReview)
-            .map(review -> WorkspacePanel.of(caseView, review, documents))
-            .toList(),
-        links);
+            .map(review -> WorkspacePanel.of(caseView, review))
+            .toList());
   }
 
-  public String heading() {
-    return reviews.isEmpty() ? "Your review" : "Reviewer and costs";
-  }
-
+  /** Returns the URL of the Report tab. */
   static String url(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + PATH;
+    return CaseHeader.url(view.caller(), view.reference()) + "/report";
   }
 
   static String withdrawUrl(CaseView view, long sequence) {

@@ -1,0 +1,35 @@
+package org.candour.web.cases.history;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.store.ReadKind;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HistoryItem;
+import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.PageResponses;
+
+/** Shows one entry on a page of its own, to anyone who can read it in the case's history. */
+@Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}")
+@Controller
+@RequestScoped
+public class EntryController extends AbstractController {
+  @GET
+  public Response show(@PathParam("place") long sequence) {
+    CaseView view = openCase(ReadKind.HISTORY);
+    if (!view.toDeclare().isEmpty()) {
+      String here = HistoryItem.url(CaseHeader.url(view.caller(), view.reference()), sequence);
+      return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
+    }
+    return PageResponses.show(
+        "cases/entry.vm",
+        CaseHeader.subpage(view, view.title() + ": entry " + sequence),
+        EntryPage.of(view, sequence).orElseThrow(NotFoundException::new));
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.web.reviews.reporttab;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.commission.CommissionView;
+import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.application.reviews.publication.PublicationView;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.reviews.commission.ReviewerPanel;
+import org.candour.web.reviews.documents.DocumentCard;
+import org.candour.web.reviews.documents.DocumentUrls;
+import org.candour.web.reviews.publication.ReleaseLine;
+import org.candour.web.reviews.reports.ReportSummary;
+
+/** View model of a case's Report tab: every report, with its reviewer, costs and publication. */
+public record ReportTabPage(
+    CaseHeader head,
+    List<Review> reviews,
+    ReviewerPanel reviewer,
+    List<ReleaseLine> releases,
+    String templatesHref) {
+  /**
+   * What one review writes.
+   *
+   * @param reports the report that is written in the service, if there is one
+   * @param documents those that are attached as files
+   */
+  public record Review(String name, List<ReportSummary> reports, List<DocumentCard> documents) {}
+
+  static ReportTabPage of(
+      DocumentsView documents, CommissionView commission, Optional<PublicationView> publication) {
+    CaseView view = documents.caseView();
+    return new ReportTabPage(
+        CaseHeader.of(view, "/report"),
+        view.assessment().reviews().stream()
+            .map(review -> review(documents, review))
+            .filter(review -> !review.reports().isEmpty() || !review.documents().isEmpty())
+            .toList(),
+        ReviewerPanel.of(commission),
+        publication.map(ReleaseLine::all).orElse(List.of()),
+        DocumentUrls.templates(view.caller()));
+  }
+
+  private static Review review(DocumentsView documents, ReviewStatus review) {
+    CaseView view = documents.caseView();
+    return new Review(
+        review.type().name(),
+        ReportSummary.of(view, review).stream().toList(),
+        documents.of(review.review()).stream()
+            .map(document -> DocumentCard.of(view, document))
+            .toList());
+  }
+}

@@ -1,0 +1,5 @@
+/** A case's Report tab, which brings together its reports, drafts, reviewer and publication. */
+@NullMarked
+package org.candour.web.reviews.reporttab;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,50 @@
+package org.candour.web.cases.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The page of one entry")
+class EntryPageTest {
+  private static long referral(CaseView view) {
+    return view.history().stream()
+        .filter(entry -> entry.event() instanceof ReviewEvent.ReviewOpened)
+        .findFirst()
+        .orElseThrow()
+        .sequence();
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void shows_the_referral_alone_with_the_link_to_correct_it(CasePageFixture scene) {
+    CaseView view = scene.advance().view();
+    EntryPage page = EntryPage.of(view, referral(view)).orElseThrow();
+
+    assertThat(TestPageRenderer.page("cases/entry.vm", CaseHeader.subpage(view, "Entry"), page))
+        .contains("Referred: " + scene.type.name(), "/history/" + referral(view) + "/correct")
+        .containsOnlyOnce("moj-timeline__description");
+  }
+
+  @Test
+  void does_not_exist_for_an_entry_that_the_reader_cannot_see() {
+    CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow().advance();
+    CaseView outsiders = scene.seenFrom("no-such-seat");
+    List<Long> hidden = new ArrayList<>();
+    scene.view().history().forEach(entry -> hidden.add(entry.sequence()));
+    outsiders.history().forEach(entry -> hidden.remove(Long.valueOf(entry.sequence())));
+
+    assertThat(hidden)
+        .isNotEmpty()
+        .allMatch(sequence -> EntryPage.of(outsiders, sequence).isEmpty());
+  }
+}
