@@ -88,7 +88,7 @@ class ChairIT extends AbstractUserStory {
   }
 
   private static void decidesOnceItIsQuorate(StoryUser karen) {
-    karen.reads("You cannot record a decision until the meeting is quorate", "Rule MK-C-01");
+    karen.reads("You cannot record a decision until the meeting is quorate");
     karen.answers("where-colin-west", "online");
     karen.presses("Save attendance");
     karen.presses("Record the decision");

@@ -34,7 +34,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
                   + step.step().doneName()
                   + "” relates to a decision that was withdrawn. If it must be done again, withdraw"
                   + " this entry to reopen the task",
-              base + "/history#entry-" + step.sequence().orElseThrow()));
+              HistoryItem.url(base, step.sequence().orElseThrow())));
     }
     int findings = view.assessment().findings().size();
     if (findings > 0) {

@@ -25,7 +25,7 @@ public record ReferralSummary(String question, String text, String href) {
                 entry.event() instanceof ReviewEvent.ReviewOpened opened
                     && opened.review().equals(review.review()))
         .findFirst()
-        .map(entry -> of(entry, review, view, base + "/history#entry-" + entry.sequence()));
+        .map(entry -> of(entry, review, view, HistoryItem.url(base, entry.sequence())));
   }
 
   private static ReferralSummary of(

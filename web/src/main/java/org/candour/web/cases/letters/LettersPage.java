@@ -11,7 +11,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 
 /** View model of the letters that can be downloaded for each review of a case. */
-public record LettersPage(CaseHeader head, List<OfReview> reviews) {
+public record LettersPage(List<OfReview> reviews) {
 
   /** The letters of one review. */
   public record OfReview(String type, List<Letter> letters) {}
@@ -30,8 +30,7 @@ public record LettersPage(CaseHeader head, List<OfReview> reviews) {
           .letters()
           .add(letter(addressee, base));
     }
-    return new LettersPage(
-        CaseHeader.of(view.inCase(), "/documents"), List.copyOf(reviews.values()));
+    return new LettersPage(List.copyOf(reviews.values()));
   }
 
   private static Letter letter(Addressee addressee, String base) {

@@ -20,13 +20,11 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.worklist.ListService;
 import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CasePageFactory;
-import org.candour.web.cases.HistoryPage;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ManageCasePage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
@@ -38,7 +36,7 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of a case: its overview, steps, papers, facts, meetings and history. */
+/** The pages of a case: its overview, steps, facts and administration. */
 @Path("p/{partnership}/cases/{reference}")
 @Controller
 @RequestScoped
@@ -131,13 +129,6 @@ public class CaseController extends AbstractController {
     return showSubpage("steps", "all tasks", v -> new CasePageFactory(v).steps());
   }
 
-  /** Shows the papers compiled for the case. */
-  @GET
-  @Path("papers")
-  public Response papers() {
-    return showSubpage("papers", "papers", v -> new CasePageFactory(v).steps("/papers"));
-  }
-
   /** Shows the known facts of the case. */
   @GET
   @Path("known")
@@ -170,19 +161,5 @@ public class CaseController extends AbstractController {
             CaseHeader.subpage(view, view.title() + ": " + title),
             page.apply(view))
         : CaseHeader.redirectToDeclarations(view.caller(), view, null);
-  }
-
-  @GET
-  @Path("history")
-  public Response history(@QueryParam("done") @Nullable String done) {
-    CaseView view = openCase(ReadKind.HISTORY);
-    Caller caller = view.caller();
-    if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caller, view, done);
-    }
-    return PageResponses.show(
-        "cases/history.vm",
-        CaseHeader.subpage(view, view.title() + ": history").withBanner(FlashMessage.textFor(done)),
-        HistoryPage.of(view));
   }
 }

@@ -25,7 +25,6 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
@@ -33,6 +32,7 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ToDo;
 import org.candour.web.common.Badge;
@@ -110,7 +110,7 @@ public record LimitedCasePage(
             .toList(),
         view.accessManagement().canManage() ? head.base() + "/access" : "",
         ContactCard.of(contact),
-        more(view, head.base()));
+        more(view, head));
   }
 
   private static String heading(CaseView view, List<AgencyRequestCard> requests) {
@@ -264,7 +264,7 @@ public record LimitedCasePage(
       return CaseHeader.stepsUrl(base, done.review())
           + Urls.of(done.step(), "return", done.agency().get());
     }
-    return base + "/history#entry-" + known.sequence();
+    return HistoryItem.url(base, known.sequence());
   }
 
   private static boolean hasReturnPage(StepDone done, CaseView view) {
@@ -287,18 +287,9 @@ public record LimitedCasePage(
         base + Urls.of("actions", number));
   }
 
-  private static List<Link> more(CaseView view, String base) {
-    List<Link> links = new ArrayList<>();
-    if (Contacts.lead(view.history()).equals(Optional.of(view.caller().user().person()))) {
-      links.add(Link.to("Family contact", base + "/contacts"));
-    }
-    if (view.papers().stream().anyMatch(paper -> paper.against().isEmpty())) {
-      links.add(Link.to("Papers shared with you", base + "/papers"));
-    }
-    links.add(Link.to("Files", base + "/files"));
-    links.add(Link.to("Your notes and tasks", base + "/notes"));
-    links.add(Link.to("History", base + "/history"));
-    links.add(Link.to("Declare a conflict of interest", base + "/conflict"));
+  private static List<Link> more(CaseView view, CaseHeader head) {
+    List<Link> links = new ArrayList<>(head.navigation().more());
+    links.removeIf(Link::active);
     links.add(
         Link.to("Refer a case", Urls.of("p", view.caller().user().partnership().value(), "refer")));
     return links;

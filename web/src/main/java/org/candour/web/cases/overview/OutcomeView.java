@@ -12,6 +12,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.DependentSteps;
+import org.candour.web.cases.HistoryItem;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.reviews.reports.ReportSummary;
@@ -55,8 +56,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     decision
         .sequence()
         .ifPresent(
-            sequence ->
-                links.add(Link.to("Read the reasons", base + "/history#entry-" + sequence)));
+            sequence -> links.add(Link.to("Read the reasons", HistoryItem.url(base, sequence))));
     meeting(decision, view).ifPresent(links::add);
     return new OutcomeView(decision.step().name(), outcome.label(), details, links);
   }

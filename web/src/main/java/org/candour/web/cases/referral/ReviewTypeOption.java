@@ -18,8 +18,12 @@ public record ReviewTypeOption(
     String rule,
     String cites,
     boolean alreadyOpened) {
+  /** Lists the types for a new case. Audits and courses start under Business instead. */
   static List<ReviewTypeOption> of(Caller caller, String address) {
-    return of(caller, address, Set.of());
+    return caller.framework().caseTypes().stream()
+        .filter(type -> !type.isAssurance())
+        .map(type -> of(type, address, false))
+        .toList();
   }
 
   /** Lists the review types, marking those that the case already has. */

@@ -92,7 +92,7 @@ public record ReportPage(
     ReportSummary summary = ReportSummary.of(view, report.review()).orElseThrow();
 
     return new ReportPage(
-        CaseHeader.of(view, "/documents"),
+        CaseHeader.of(view, "/report"),
         summary,
         stage(report).name(),
         status(report),

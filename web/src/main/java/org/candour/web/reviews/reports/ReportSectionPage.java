@@ -35,7 +35,7 @@ public record ReportSectionPage(
 
     ReportSummary summary = ReportSummary.of(report.caseView(), report.review()).orElseThrow();
     return new ReportSectionPage(
-        CaseHeader.of(report.caseView(), "/documents"),
+        CaseHeader.of(report.caseView(), "/report"),
         summary.name(),
         summary.href(),
         ReportPage.editUrl(summary, section),

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.Path;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.cases.letters.LettersView;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.rendering.TemplateRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,15 +32,17 @@ class LettersPageTest {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
     ReviewStatus review = view.assessment().reviews().get(0);
     String html =
-        TestPageRenderer.page(
-            "letters/letters.vm",
-            CaseHeader.subpage(view, "Letters"),
-            LettersPage.of(
-                new LettersView(
-                    view,
-                    List.of(
-                        new Addressee(LetterKind.NATIONAL, review, "", "National Panel"),
-                        new Addressee(LetterKind.AGENCY, review, "a&b", "The <A>")))));
+        new TemplateRenderer()
+            .render(
+                "letters/list.vm",
+                Map.of(
+                    "letters",
+                    LettersPage.of(
+                        new LettersView(
+                            view,
+                            List.of(
+                                new Addressee(LetterKind.NATIONAL, review, "", "National Panel"),
+                                new Addressee(LetterKind.AGENCY, review, "a&b", "The <A>"))))));
     assertTrue(html.contains("to the National Panel"), html);
     assertTrue(html.contains("/reviews/review-1/letters/national\""), html);
     assertTrue(html.contains("/letters/agency?agency=a%26b\""), html);

@@ -40,11 +40,12 @@ class ReferralFormTest {
     }
     assertTrue(
         TestPageRenderer.page(
-                "cases/referral/types.vm",
-                frame,
-                new ReviewTypeChoicePage(
-                    "", "", ReviewTypeOption.of(scenes.caller(), "/p/x/refer")))
-            .contains(scenes.type.id()));
+                    "cases/referral/types.vm",
+                    frame,
+                    new ReviewTypeChoicePage(
+                        "", "", ReviewTypeOption.of(scenes.caller(), "/p/x/refer")))
+                .contains("/refer/" + scenes.type.id())
+            != scenes.type.isAssurance());
   }
 
   @ParameterizedTest
