@@ -286,6 +286,30 @@ class SharedTextTest {
   }
 
   @Test
+  void a_paper_with_a_name_made_of_everyday_words_is_a_copy() throws IOException {
+    String reference = refer("April Law");
+    done(
+        fixture.attachments.attach(
+            UNIT,
+            new AttachmentTarget.AtMeeting(BODY, meeting, Optional.empty()),
+            file("School support for April Law."),
+            CONFIRMED));
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
+
+    assertThat(
+            casework
+                .erasure()
+                .preview(UNIT, new ErasureScope.Case(reference), erase)
+                .orElseThrow()
+                .copies())
+        .filteredOn(copy -> copy.label().contains("Attached file"))
+        .extracting(Copy::fate)
+        .containsExactly(Copy.Fate.ERASED);
+  }
+
+  @Test
   void imported_history_loses_an_erased_name() {
     String reference = refer("Ines Marlowe");
     String text = "Ask about Ines Marlowe.";

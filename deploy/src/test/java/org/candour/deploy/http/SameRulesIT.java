@@ -78,7 +78,7 @@ class SameRulesIT extends AbstractHttpTestCase {
   @Test
   void a_page_offers_to_send_matched_words_again_with_a_reason() {
     RawHttpUser unit = businessUnit();
-    String url = page(child(unit, "Perrin Oakhollow")) + "/actions/add";
+    String url = page(child(unit, "Perrin Oakhollow")) + "/actions/add?from=review-1";
     Document refused =
         Jsoup.parse(
             unit.post(url, "from", "review-1", "recommends", "Thank Councillor Oakhollow.").body());
@@ -91,6 +91,7 @@ class SameRulesIT extends AbstractHttpTestCase {
         .select("#confirm-matches input")
         .forEach(input -> fields.addAll(List.of(input.attr("name"), input.val())));
 
+    assertThat(refused.select("#confirm-matches").attr("action")).isEqualTo(url);
     assertThat(unit.postBody(url, RawHttpUser.form(fields)).status()).isEqualTo(303);
   }
 

@@ -41,7 +41,7 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   public List<EncryptedText> after(PartnershipId partnership, Form form, String file, int maximum) {
     return sql.query(
         "select f.id, e.subject, f.sealed_key, "
-            + (form == Form.WORDS ? "t.words" : "t.content")
+            + column(form)
             + ATTACHED
             + " and t.file > ? order by t.file limit ?",
         SqlFileTextRepository::text,
@@ -49,14 +49,18 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   }
 
   @Override
-  public Optional<EncryptedText> words(PartnershipId partnership, String file) {
+  public Optional<EncryptedText> find(PartnershipId partnership, Form form, String file) {
     return sql
         .query(
-            "select f.id, e.subject, f.sealed_key, t.words" + ATTACHED + " and t.file = ?",
+            "select f.id, e.subject, f.sealed_key, " + column(form) + ATTACHED + " and t.file = ?",
             SqlFileTextRepository::text,
             List.of(partnership.value(), file))
         .stream()
         .findFirst();
+  }
+
+  private static String column(Form form) {
+    return form == Form.WORDS ? "t.words" : "t.content";
   }
 
   private static EncryptedText text(ResultSet row) throws SQLException {

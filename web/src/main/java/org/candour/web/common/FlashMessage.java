@@ -131,7 +131,7 @@ public enum FlashMessage {
   PUBLIC_PAGE_ON("The public page is on. Anyone can read it."),
   PUBLIC_PAGE_OFF("The public page is off."),
   HISTORY_IMPORTED("The rows have been imported. They now count in learning, charts and reports."),
-  HISTORY_REMOVED("The imported history has been removed."),
+  HISTORY_REMOVED("What you chose has been removed from the imported history."),
   LETTERHEAD_SAVED("Letterhead saved. It will appear on letters and reports from now on."),
   FINDING_RECORDED("The finding has been recorded."),
   AGENCIES_NOTIFIED("Saved. The agencies that have a contact will be emailed."),
@@ -141,6 +141,8 @@ public enum FlashMessage {
   PARTICIPANTS_ADDED("The participants have been added. A repeated address counts once."),
   SURVEY_SENT("Everyone who has not replied will be emailed a link."),
   RELATIVE_ADDED("The person has been added to the family."),
+  SHARED_TEXT_TO_CHECK(
+      "Saved. Text that this case has already shared may identify someone in the family. Findings with such text are withheld until you check them. Go to “Shared text to check” on Home."),
   FAMILY_CHANGED("The details have been changed."),
   RELATIVE_REMOVED("The person has been removed from the family."),
   RETURN_SAVED("Your draft has been saved. Only your agency can see it until you send it."),
@@ -172,7 +174,13 @@ public enum FlashMessage {
 
   /** Whether a banner's text says that something did not happen as the user would expect. */
   static boolean isWarning(String text) {
-    return Stream.of(NOT_COUNTED, NOT_REMINDED, NOT_SENT_AGAIN)
+    return Stream.of(
+            NOT_COUNTED,
+            NOT_REMINDED,
+            NOT_SENT_AGAIN,
+            NOTHING_TO_CHASE,
+            FORM_UNAVAILABLE,
+            SHARED_TEXT_TO_CHECK)
         .anyMatch(message -> message.text.equals(text));
   }
 

@@ -76,7 +76,9 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
             secret ->
                 store
                     .inTransactionWithRetry(
-                        tx -> tx.repository(FileTextRepository.class).words(partnership, file))
+                        tx ->
+                            tx.repository(FileTextRepository.class)
+                                .find(partnership, Form.WORDS, file))
                     .map(text -> decrypt(text, secret.of(partnership))))
         .filter(wording -> !wording.isBlank())
         .map(
@@ -86,14 +88,14 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
                     .toList());
   }
 
-  /** Returns the normalised words of one file, within a request. */
+  /** Returns the text of one file as it is written, within a request. */
   public Optional<String> text(RequestContext request, String file) {
     return keys.flatMap(
         secret ->
             request
                 .tx()
                 .repository(FileTextRepository.class)
-                .words(request.partnership(), file)
+                .find(request.partnership(), Form.CONTENT, file)
                 .map(text -> decrypt(text, secret.of(request.partnership()))));
   }
 

@@ -53,6 +53,15 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
         });
   }
 
+  /** Whether text that a case has shared is waiting for this user to check it. */
+  public boolean isWaiting(TenantUser user, String caseId) {
+    return queries
+        .read(
+            user,
+            request -> open(request).anyMatch(text -> text.view().task().subject().equals(caseId)))
+        .orElse(false);
+  }
+
   /**
    * Returns those that the caller can resolve, because they can open both the text and the case.
    */

@@ -20,6 +20,7 @@ import org.candour.application.common.request.ServiceEntries;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.FileEvent;
@@ -28,6 +29,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.MeetingRecords;
@@ -124,11 +126,7 @@ final class JournalCopies {
         superseded
             || left instanceof Value.Erased
             || left.displayText().equals(Value.Erased.MARKER);
-    String label =
-        entry.event() instanceof ReportEvent.ReportFiguresFrozen
-            ? "Quotation in the report"
-            : Sentence.capitalise(
-                Sentence.ofId(StoredNames.of(original(entry).event().getClass())));
+    String label = label(original(entry).event());
     if (list(
         entry,
         superseded ? label + ", earlier wording" : label,
@@ -138,6 +136,19 @@ final class JournalCopies {
         corrections.add(new Corrected(sequence, answer.field(), Map.of(answer.field(), left)));
       }
     }
+  }
+
+  private static String label(JournalEvent event) {
+    if (event instanceof ReportEvent.ReportFiguresFrozen) {
+      return "Quotation in the report";
+    }
+    if (event instanceof ReviewEvent.ReviewOpened) {
+      return "Referral";
+    }
+    if (event instanceof DisclosureEvent.MatchesConfirmed) {
+      return "Reason for sharing identifying words";
+    }
+    return Sentence.capitalise(Sentence.ofId(StoredNames.of(event.getClass())));
   }
 
   /**

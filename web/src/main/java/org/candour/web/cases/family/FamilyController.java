@@ -17,6 +17,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.disclosure.ReferredTextService;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.contacts.ContactService;
 import org.candour.engine.family.FamilyMember;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public class FamilyController extends AbstractController {
   @Inject ContactService contactService;
   @Inject CaseService caseService;
+  @Inject ReferredTextService referredTextService;
 
   @GET
   public Response read(
@@ -133,8 +135,12 @@ public class FamilyController extends AbstractController {
     return flow.submit(
         data,
         options -> caseService.execute(user(), reference, command.get(), options),
-        url,
-        message);
+        after ->
+            PageResponses.redirectTo(
+                url,
+                referredTextService.isWaiting(user(), after.id())
+                    ? FlashMessage.SHARED_TEXT_TO_CHECK
+                    : message));
   }
 
   @GET

@@ -27,6 +27,7 @@ import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.EditFormStamper;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.common.savedforms.FormInputRestorer;
+import org.candour.web.common.savedforms.SavedForms;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.eclipse.krazo.engine.Viewable;
 
@@ -69,6 +70,7 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
     model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
     model.put("sandbox", SandboxBanner.of(request));
     FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
+    model.put("postedTo", SavedForms.urlOf(request));
     boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
     String page =
         restorer.refill(

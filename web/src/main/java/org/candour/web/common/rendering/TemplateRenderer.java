@@ -46,6 +46,7 @@ public class TemplateRenderer {
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
     all.putIfAbsent("posted", Map.of());
+    all.putIfAbsent("postedTo", "");
     all.putIfAbsent("form", FormView.empty());
     all.put("confirmsMatches", false);
     all.putIfAbsent("demo", demo);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService;
@@ -94,10 +95,24 @@ public class SavedForms {
                         content ->
                             forms.save(
                                 purpose, whose.partnership(), whose.person(), browser, content)))
-        .map(
-            id ->
-                new SavedFormLink(
-                    address + "?" + FormInputRestorer.PARAMETER + "=" + id, cookie(browser)));
+        .map(id -> new SavedFormLink(withSavedForm(urlOf(request), id), cookie(browser)));
+  }
+
+  /**
+   * Returns the request's URL with its query, which may name the form, but without a saved form's
+   * id.
+   */
+  public static String urlOf(HttpServletRequest request) {
+    String query =
+        Stream.ofNullable(request.getQueryString())
+            .flatMap(all -> Stream.of(all.split("&", -1)))
+            .filter(parameter -> !parameter.startsWith(FormInputRestorer.PARAMETER + "="))
+            .collect(Collectors.joining("&"));
+    return request.getRequestURI() + (query.isEmpty() ? "" : "?" + query);
+  }
+
+  private static String withSavedForm(String url, String id) {
+    return url + (url.contains("?") ? "&" : "?") + FormInputRestorer.PARAMETER + "=" + id;
   }
 
   /** Returns the saved form with which the page's URL asks to be refilled. */

@@ -67,7 +67,9 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
     if (ofEntry.items().isEmpty()) {
       throw new NotFoundException();
     }
-    return choice(ofEntry, "").show();
+    List<String> only =
+        ofEntry.items().size() == 1 ? List.of(ofEntry.items().get(0).id()) : List.of();
+    return choice(ofEntry, "").show(FormData.empty().with(ITEMS, only));
   }
 
   Response submit(FormData data) {

@@ -41,11 +41,19 @@ public record RemovalPage(
         ImpactSummary.of(copies));
   }
 
+  private static String openActions(PastReview review) {
+    int open = review.openActions().size();
+    return open == 0 ? "" : "\nIt has " + Plural.count(open, "open action") + ".";
+  }
+
   static RemovalPage of(
       Caller caller, PastReview review, Optional<PastItem> selected, List<Copy> copies) {
     String url = HistoryListPage.url(caller) + Urls.of(review.id());
     if (selected.isEmpty()) {
-      String description = review.reference() + ", with its findings, recommendations and actions.";
+      String description =
+          review.reference()
+              + ", with its findings, recommendations and actions."
+              + openActions(review);
       return new RemovalPage(
           "Remove this past review?",
           description,

@@ -27,8 +27,8 @@ public interface FileTextRepository {
   /** Stores a file's text, unless the file was erased. */
   void put(PartnershipId partnership, String file, ByteString words, ByteString content);
 
-  /** Returns the normalised text of one file, if it is stored. */
-  Optional<EncryptedText> words(PartnershipId partnership, String file);
+  /** Returns the text of one file, if it is stored. */
+  Optional<EncryptedText> find(PartnershipId partnership, Form form, String file);
 
   /** Returns the texts of the files whose ids come after the given one, in order. */
   List<EncryptedText> after(PartnershipId partnership, Form form, String file, int maximum);
