@@ -180,7 +180,7 @@ public final class ApplicationEntryPoint implements ApplicationTools {
 
   @Override
   public Optional<String> suggestSpelling(String input, List<String> known) {
-    return SpellingSuggester.to(input, known);
+    return SpellingSuggester.closest(input, known);
   }
 
   @Override

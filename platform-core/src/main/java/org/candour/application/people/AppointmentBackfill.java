@@ -30,7 +30,7 @@ import org.candour.domain.time.LondonTime;
  * Backfills the journal from appointment rows that predate it, so that every appointment has an
  * entry. The entries are not validated, because they record existing facts.
  */
-record AppointmentBackfill(PartnershipJournal work) {
+record AppointmentBackfill(PartnershipJournal people) {
   private static final Verdict AS_FOUND =
       new Verdict(
           true,
@@ -41,14 +41,14 @@ record AppointmentBackfill(PartnershipJournal work) {
 
   /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */
   boolean run() {
-    List<AppointmentRow> rows = work.tx().appointments().all(work.partnership());
-    PartnershipData.StoredJournal journal = work.journal();
-    Optional<Framework> framework = work.data().history().on(LondonTime.dayOf(work.now()));
+    List<AppointmentRow> rows = people.tx().appointments().all(people.partnership());
+    PartnershipData.StoredJournal journal = people.journal();
+    Optional<Framework> framework = people.data().history().on(LondonTime.dayOf(people.now()));
     if (!journal.entries().isEmpty() || rows.isEmpty() || framework.isEmpty()) {
       return false;
     }
     List<JournalEntry> entries = new ArrayList<>();
-    for (PersonRow person : work.tx().appointments().people(work.partnership())) {
+    for (PersonRow person : people.tx().appointments().people(people.partnership())) {
       add(
           entries,
           framework.get(),
@@ -56,8 +56,8 @@ record AppointmentBackfill(PartnershipJournal work) {
               person.person(), Map.of(PersonNamed.NAME, new Value.Text(person.name()))));
     }
     rows.forEach(row -> add(entries, framework.get(), appointed(row)));
-    new JournalWriter(work.partnership(), work.tx(), work.now())
-        .append(Ids.ofPartnership(work.partnership()), entries, journal.head(), framework.get());
+    new JournalWriter(people.partnership(), people.tx(), people.now())
+        .append(Ids.ofPartnership(people.partnership()), entries, journal.head(), framework.get());
     return true;
   }
 
@@ -73,7 +73,7 @@ record AppointmentBackfill(PartnershipJournal work) {
   }
 
   private void add(List<JournalEntry> entries, Framework framework, JournalEvent event) {
-    Instant now = work.now();
+    Instant now = people.now();
     EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(now),
@@ -81,10 +81,10 @@ record AppointmentBackfill(PartnershipJournal work) {
             Actor.SERVICE,
             EntryBasis.ACT,
             framework.version(),
-            work.data().calendar().version());
+            people.data().calendar().version());
     entries.add(
         new JournalEntry(
-            JournalSubject.ofPartnership(work.partnership().value()),
+            JournalSubject.ofPartnership(people.partnership().value()),
             entries.size() + 1L,
             metadata,
             event,

@@ -30,13 +30,13 @@ public final class SpellingSuggester {
   }
 
   /** Returns the closest known word, if it is close enough. */
-  public static Optional<String> to(String input, Collection<String> known) {
+  public static Optional<String> closest(String input, Collection<String> known) {
     return compared(input, known).stream().findFirst().filter(Word::near).map(Word::word);
   }
 
   /** Returns “Did you mean ...?” if a known word is close enough. */
   public static Optional<String> didYouMean(String input, Collection<String> known) {
-    return to(input, known).map(word -> "Did you mean “" + word + "”?");
+    return closest(input, known).map(word -> "Did you mean “" + word + "”?");
   }
 
   /** Returns the known words, closest first. */
@@ -45,16 +45,16 @@ public final class SpellingSuggester {
   }
 
   private static List<Word> compared(String input, Collection<String> known) {
-    String meant = normalise(input);
+    String typed = normalise(input);
     return known.stream()
-        .map(word -> compared(meant, word, normalise(word)))
+        .map(word -> compared(typed, word, normalise(word)))
         .sorted(Comparator.comparingInt(Word::distance).thenComparing(Word::word))
         .toList();
   }
 
-  private static Word compared(String meant, String word, String plain) {
-    boolean tooLong = Math.max(meant.length(), plain.length()) > MAX_LENGTH;
-    return new Word(word, tooLong ? Integer.MAX_VALUE : editDistance(meant, plain), plain.length());
+  private static Word compared(String typed, String word, String plain) {
+    boolean tooLong = Math.max(typed.length(), plain.length()) > MAX_LENGTH;
+    return new Word(word, tooLong ? Integer.MAX_VALUE : editDistance(typed, plain), plain.length());
   }
 
   private static String normalise(String word) {
@@ -76,9 +76,9 @@ public final class SpellingSuggester {
   }
 
   private static int minimumEdits(int[][] distances, String a, int i, String b, int j) {
-    int same = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
+    int substitution = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
     int insertOrDelete = Math.min(distances[i - 1][j], distances[i][j - 1]) + 1;
-    int fewest = Math.min(distances[i - 1][j - 1] + same, insertOrDelete);
+    int fewest = Math.min(distances[i - 1][j - 1] + substitution, insertOrDelete);
     boolean swapped =
         i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
     return swapped ? Math.min(fewest, distances[i - 2][j - 2] + 1) : fewest;

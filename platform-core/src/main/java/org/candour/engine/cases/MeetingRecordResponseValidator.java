@@ -92,8 +92,8 @@ record MeetingRecordResponseValidator(
             Optional.empty(),
             "A scrutineer’s challenge was still unanswered when this was confirmed.");
       }
-      stillOpen(entry);
-      stillValid(entry, CorrectedSitting.of(entry, sitting, journal));
+      requireStillOpen(entry);
+      requireStillValid(entry, CorrectedSitting.of(entry, sitting, journal));
     }
   }
 
@@ -103,7 +103,7 @@ record MeetingRecordResponseValidator(
   }
 
   /** The step may have been decided differently in the meantime. */
-  private void stillOpen(KnownEntry entry) {
+  private void requireStillOpen(KnownEntry entry) {
     step(entry)
         .filter(step -> step.state() == StepStatus.State.MET)
         .filter(step -> step.sequence().filter(sequence -> sequence > entry.sequence()).isPresent())
@@ -111,7 +111,7 @@ record MeetingRecordResponseValidator(
   }
 
   /** The attendance may have been corrected since. */
-  private void stillValid(KnownEntry entry, Sitting sitting) {
+  private void requireStillValid(KnownEntry entry, Sitting sitting) {
     step(entry)
         .filter(step -> step.step() instanceof Step.Decision)
         .ifPresent(

@@ -28,7 +28,7 @@ class SpellingSuggesterTest {
     "notices, notice"
   })
   void is_the_known_one_with_a_letter_or_two_wrong(String typed, String meant) {
-    assertEquals(Optional.of(meant), SpellingSuggester.to(typed, KNOWN));
+    assertEquals(Optional.of(meant), SpellingSuggester.closest(typed, KNOWN));
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class SpellingSuggesterTest {
   @Test
   void is_skipped_when_the_search_would_be_slow() {
     String much = "x".repeat(1_000_000);
-    assertEquals(Optional.empty(), SpellingSuggester.to(much, List.of(much + "y", "step")));
+    assertEquals(Optional.empty(), SpellingSuggester.closest(much, List.of(much + "y", "step")));
     assertEquals(
         List.of("step", "steps"),
         SpellingSuggester.rankByDistance("step", List.of("steps", "step")));

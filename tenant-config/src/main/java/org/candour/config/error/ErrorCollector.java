@@ -75,7 +75,7 @@ public final class ErrorCollector {
    * the collector is full.
    */
   public String nearest(String word, Collection<String> known) {
-    return isFull() ? "" : SpellingSuggester.to(word, known).orElse("");
+    return isFull() ? "" : SpellingSuggester.closest(word, known).orElse("");
   }
 
   /** Estimates the heap that the collector retains. */

@@ -75,7 +75,7 @@ public class UnknownParametersFilter implements ContainerResponseFilter {
         .map(
             name ->
                 encode(name)
-                    + SpellingSuggester.to(name, known).map(k -> " (" + k + "?)").orElse(""))
+                    + SpellingSuggester.closest(name, known).map(k -> " (" + k + "?)").orElse(""))
         .collect(Collectors.joining(", "));
   }
 

@@ -59,15 +59,15 @@ public record SurveyService(Store store, ReferenceDataCache cache, InstantSource
 
   /** Opens a link. It changes nothing, because email programs also open links. */
   public SurveyForm open(String partnership, String secret) {
-    return use(partnership, secret, Optional.empty());
+    return openOrReply(partnership, secret, Optional.empty());
   }
 
   /** Stores a reply: an option's id or a comment for each question, by id. */
   public SurveyForm reply(String partnership, String secret, Map<String, String> answers) {
-    return use(partnership, secret, Optional.of(answers));
+    return openOrReply(partnership, secret, Optional.of(answers));
   }
 
-  private SurveyForm use(String id, String secret, Optional<Map<String, String>> reply) {
+  private SurveyForm openOrReply(String id, String secret, Optional<Map<String, String>> reply) {
     SurveyForm closed = SurveyForm.of(Status.CLOSED, "");
     PartnershipId partnership;
     try {
@@ -83,11 +83,11 @@ public record SurveyService(Store store, ReferenceDataCache cache, InstantSource
                     tx ->
                         tx.repository(SurveyRepository.class)
                             .link(partnership, known.hash())
-                            .flatMap(link -> use(partnership, tx, link, reply))))
+                            .flatMap(link -> useLink(partnership, tx, link, reply))))
         .orElse(closed);
   }
 
-  private Optional<SurveyForm> use(
+  private Optional<SurveyForm> useLink(
       PartnershipId partnership,
       Store.Tx tx,
       SurveyRepository.SurveyLink link,

@@ -238,7 +238,7 @@ public final class JournalFormat {
     Optional<String> address();
   }
 
-  /** Omits an absent second part, to match requests serialised before the field existed. */
+  /** Omits an absent {@code how}, to match requests serialised before the field existed. */
   interface AgreeActionsMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> how();
