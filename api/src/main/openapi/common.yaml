@@ -682,6 +682,7 @@ components:
             - draft-circulated
             - draft-commented
             - comment-answered
+            - report-redirected
             - report-returned
             - challenge-answered
             - agreed

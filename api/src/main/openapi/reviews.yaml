@@ -575,6 +575,7 @@ components:
         - $ref: "#/components/schemas/SaveReportSection"
         - $ref: "#/components/schemas/RedraftReportSection"
         - $ref: "#/components/schemas/SubmitReport"
+        - $ref: "#/components/schemas/RedirectReport"
         - $ref: "#/components/schemas/SignOffReport"
         - $ref: "#/components/schemas/ReturnReport"
       discriminator:
@@ -583,6 +584,7 @@ components:
           save-section: "#/components/schemas/SaveReportSection"
           redraft-section: "#/components/schemas/RedraftReportSection"
           submit-report: "#/components/schemas/SubmitReport"
+          redirect-report: "#/components/schemas/RedirectReport"
           sign-off-report: "#/components/schemas/SignOffReport"
           return-report: "#/components/schemas/ReturnReport"
     SaveReportSection:
@@ -606,12 +608,21 @@ components:
         revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
     SubmitReport:
       type: object
-      description: Sends the report for sign-off. The decision must be final, and no required section may be empty.
+      description: Sends the report for sign-off. The decision must be final. No required section may be empty, and no challenge unanswered.
       required: [do]
       additionalProperties: false
       properties:
         do: { type: string, enum: [submit-report] }
         chair: { type: string, minLength: 1, maxLength: 80, description: "One of `signers`. Optional if there is only one." }
+    RedirectReport:
+      type: object
+      description: Sends the report for sign-off to another signer, with a reason. It has the requirements of `submit-report`.
+      required: [do, chair, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [redirect-report] }
+        chair: { type: string, minLength: 1, maxLength: 80, description: "One of `standIns` or `signers`." }
+        reason: { type: string, maxLength: 20000 }
     SignOffReport:
       type: object
       description: Signs the report off. For the chair it was sent to.
@@ -636,6 +647,19 @@ components:
         outdated: { description: "Whether the record has changed since it was submitted." }
         submission: { description: "The sequence number of the entry that submitted this version." }
         awaiting: { description: "The id of the chair who has to sign it off." }
+        standIns: { description: "Those to whom `redirect-report` can send it. Empty unless the caller can edit it." }
+        sources: { description: "The passages that can be quoted. Empty unless the caller can edit it." }
+        recommendations: { description: "The recommendations in its text that are not yet actions." }
+        coveredQuestions: { description: "Once it is signed off, the questions of the sending step that it answers with yes." }
+    ReviewReportGap:
+      x-record: org.candour.api.reviews.reports.ReportResponse$GapResponse
+      properties:
+        blocking: { description: "Whether it stops the report from being sent for sign-off." }
+    ReviewReportSource:
+      x-record: org.candour.api.reviews.reports.ReportResponse$SourceResponse
+      properties:
+        about: { description: "The question that it answers, or the date of a key event." }
+        sections: { description: "The sections that are drafted from it." }
     ReviewReportSection:
       x-record: org.candour.api.reviews.reports.ReportResponse$SectionResponse
       properties:

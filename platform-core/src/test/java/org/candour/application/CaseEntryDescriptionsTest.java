@@ -198,6 +198,7 @@ class CaseEntryDescriptionsTest {
       104 Participant added
       105 Survey sent to the managers who had not answered
       106 Possible personal details confirmed for sharing
+      107 Report redirected to Mo Field for sign-off
       """;
 
   private static List<JournalEvent> events() {
@@ -357,7 +358,8 @@ class CaseEntryDescriptionsTest {
         new LearningEvent.CourseFindingsLinked("r1", List.of("f1")),
         new LearningEvent.ParticipantAdded("r1", Map.of()),
         new LearningEvent.SurveySent("r1", SurveyAudience.MANAGERS),
-        new DisclosureEvent.MatchesConfirmed(List.of(1L), List.of(), Map.of()));
+        new DisclosureEvent.MatchesConfirmed(List.of(1L), List.of(), Map.of()),
+        new ReportEvent.ReportRedirected("r1", MO, 2, REASON));
   }
 
   private static Sitting sitting() {

@@ -35,7 +35,7 @@ class RetentionCoverageTest {
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
-      ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
+      ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
       AuditConcernUpdated
       FindingRecorded LearningMeetingArranged AttendeeNamed LearningShared ParticipantAdded

@@ -85,20 +85,20 @@ class ReportIT extends BrowserTest {
 
     page.navigate(url);
     follow(page, "Prepare the rapid review report");
-    user.assertShows("Check the draft");
+    user.assertShows("Before you send");
     assertAccessible(page);
-    follow(page, "Write this section");
+    follow(page, "daily life, voice and identity");
     Page other = page.context().newPage();
     other.navigate(report + "/sections/daily-life");
     other.locator("#text").fill("She loved nursery.");
-    follow(other, "Save and return to the report");
+    follow(other, "Save and go to the next gap");
     other.getByText("Section saved").waitFor();
     page.locator("#text").fill("She lived with her aunt.");
-    user.press("Save and return to the report");
+    user.press("Save and go to the next gap");
     user.assertShows("She loved nursery.");
     assertThat(page.locator("#text").inputValue()).isEqualTo("She lived with her aunt.");
     assertAccessible(page);
-    user.press("Save and return to the report");
+    user.press("Save and go to the next gap");
     user.answer("chair", "jo-stanton");
     user.press("Send for sign-off");
     user.assertShows("Sent to Jo Stanton for sign-off");
@@ -125,7 +125,7 @@ class ReportIT extends BrowserTest {
     user.signInAs("Angela Dunn");
     page.navigate(report);
     follow(page, "Record that the report was sent");
-    user.assertShows("Send the report to the national Panel");
+    user.assertShows("The report is signed off");
   }
 
   @Test

@@ -128,7 +128,9 @@ class CanaryCoverageTest {
           Map.entry(Canary.SHARED_NOTE, "AddCaseNote CaseNoteAdded"),
           Map.entry(Canary.REPORT_TEXT, "SaveReportSection ReportSectionSaved"),
           Map.entry(Canary.PERIOD_REPORT_TEXT, "WriteSection"),
-          Map.entry(Canary.COMMENT_ON_REPORT, "ReturnReport ReportReturned"),
+          Map.entry(
+              Canary.COMMENT_ON_REPORT,
+              "ReturnReport ReportReturned RedirectReport ReportRedirected"),
           Map.entry(
               Canary.AUDIT_QUESTION, "SetAuditQuestions CopyAuditQuestions AuditQuestionsSet"),
           Map.entry(Canary.AUDIT_SUBJECT, "RecordAuditSubject AuditSubjectRecorded"),

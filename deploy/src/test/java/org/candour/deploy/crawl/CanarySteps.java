@@ -472,8 +472,12 @@ final class CanarySteps {
         UNIT,
         entries,
         "{'do': 'save-section', 'section': 'national-review', 'text': '$REPORT_TEXT'}");
+    subject.post(UNIT, entries, "{'do': 'submit-report', 'chair': '@DECIDER'}");
     JsonNode submitted =
-        subject.post(UNIT, entries, "{'do': 'submit-report', 'chair': '@DECIDER'}");
+        subject.post(
+            UNIT,
+            entries,
+            "{'do': 'redirect-report', 'chair': '@DECIDER', 'reason': '$COMMENT_ON_REPORT'}");
     subject.post(
         DECIDER,
         entries,

@@ -244,6 +244,12 @@ final class OwnTenantCrawl {
           .findFirst()
           .map(OwnTenantCrawl::submissionOf);
     }
+    if (asked.template().endsWith("/reports/{register}/{period}")) {
+      return Stream.concat(homeForms.stream(), otherForms.stream())
+          .filter(form -> form.action().matches(".*/reports/.*/sections/.*"))
+          .findFirst()
+          .map(OwnTenantCrawl::submissionOf);
+    }
     if (asked.template().endsWith("/draft/questions")) {
       return homeForms.stream()
           .filter(form -> form.action().endsWith("/draft/merge"))

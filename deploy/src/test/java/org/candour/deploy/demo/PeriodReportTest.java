@@ -51,9 +51,9 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.reports.ReportTask;
+import org.candour.web.reporting.periodreports.PeriodEditorPage;
 import org.candour.web.reporting.periodreports.PeriodReportPage;
 import org.candour.web.reporting.periodreports.ReportListPage;
-import org.candour.web.reporting.periodreports.SectionPage;
 import org.candour.web.reporting.periodreports.TableSourcesPage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -245,9 +245,8 @@ class PeriodReportTest {
     assertThat(
             fixture.render(
                 own.caller(),
-                "periodreports/section.vm",
-                SectionPage.of(
-                    own, own.sections().get(0), reports.authors(teacher, key, "education"), false)))
+                "periodreports/editor.vm",
+                PeriodEditorPage.of(own, "education", reports.authors(teacher, key, "education"))))
         .contains("Requested from Nina Calloway")
         .doesNotContain("Request this section");
 

@@ -2,6 +2,7 @@ package org.candour.domain.journal;
 
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
@@ -24,9 +25,34 @@ public sealed interface ReportEvent extends JournalEvent {
     }
   }
 
-  /** The report, as the earlier entries define it, was sent to the chair for sign-off. */
+  /**
+   * The report, as the earlier entries define it, was sent to the chair for sign-off.
+   *
+   * @param layout how it was drafted, so that an upgrade never changes what was signed; empty for
+   *     the first layout
+   */
   @Stored("report-submitted")
-  record ReportSubmitted(String review, PersonId chair) implements ReportEvent {}
+  record ReportSubmitted(String review, PersonId chair, Optional<Integer> layout)
+      implements ReportEvent {
+
+    /** Creates a submission in the first layout. */
+    public ReportSubmitted(String review, PersonId chair) {
+      this(review, chair, Optional.empty());
+    }
+  }
+
+  /** The report was submitted, with a reason, to a signer in place of the usual one. */
+  @Stored("report-redirected")
+  record ReportRedirected(String review, PersonId signer, int layout, Map<String, Value> answers)
+      implements ReportEvent {
+
+    /** The answer key for the reason. */
+    public static final String REASON = "reason";
+
+    public ReportRedirected {
+      answers = Map.copyOf(answers);
+    }
+  }
 
   /**
    * The chair signed the report off.

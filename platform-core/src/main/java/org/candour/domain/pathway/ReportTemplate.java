@@ -37,6 +37,7 @@ public record ReportTemplate(
    * @param answers the ids of the facts and questions that it is drafted from
    * @param covers the yes or no questions of the sending steps that it answers once signed off
    * @param optional whether the report can be signed off while this section is empty
+   * @param needsText whether it counts as empty until it has text, whatever its tables list
    */
   public record Section(
       String id,
@@ -45,7 +46,8 @@ public record ReportTemplate(
       List<Listing> shows,
       List<String> answers,
       List<String> covers,
-      boolean optional) {
+      boolean optional,
+      boolean needsText) {
 
     public Section {
       shows = List.copyOf(shows);
@@ -84,6 +86,11 @@ public record ReportTemplate(
 
   public Optional<Section> section(String id) {
     return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  /** Whether any section is drafted from a fact or question. */
+  public boolean draftsFrom(String id) {
+    return sections.stream().anyMatch(section -> section.answers().contains(id));
   }
 
   /** Whether the report can quote a step. It quotes none that follows its decisions. */

@@ -23,6 +23,12 @@ public final class CaseReadership implements Readership {
   }
 
   @Override
+  public List<PersonId> reportStandIns(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template) {
+    return new ReportSigners(caseFile, assessment, review, template).standIns();
+  }
+
+  @Override
   public boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person) {
     return !OutstandingDeclarations.by(person, caseFile, assessment).isEmpty()
         && new AccessRules(caseFile, assessment).of(person).open();

@@ -228,6 +228,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(PublicationEvent.ReleaseSubmitted.class, REVIEW, RELEASED, MAY_QUOTE);
     row(PublicationEvent.ReleaseWithdrawn.class, REVIEW, RELEASED, MAY_QUOTE);
     row(ReportEvent.ReportFiguresFrozen.class, REVIEW, RELEASED, MAY_QUOTE);
+    row(ReportEvent.ReportRedirected.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(ReportEvent.ReportReturned.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(ReportEvent.ReportSectionRequested.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(ReportEvent.ReportSectionSaved.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);

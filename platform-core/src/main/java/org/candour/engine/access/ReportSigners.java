@@ -14,6 +14,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -26,29 +27,67 @@ import org.candour.engine.validation.Authority;
  *   <li>The members who attended that meeting.
  *   <li>The owners of the decision, for one that was taken without a recorded meeting.
  * </ol>
+ *
+ * <p>Unless the framework names the signer, sign-off can be redirected to anyone in a later group.
  */
 public record ReportSigners(
     CaseFile caseFile, Assessment now, ReviewStatus review, ReportTemplate template) {
 
+  /** Returns the usual signers, and then the person to whom sign-off was last redirected. */
   public List<PersonId> all() {
-    Optional<Sitting> meeting = meeting();
-    return Stream.<Supplier<Stream<PersonId>>>of(
-            () -> template.signer().stream().flatMap(this::holders),
-            () -> meeting.flatMap(Sitting::chair).stream(),
-            () ->
-                meeting.stream()
-                    .flatMap(sitting -> sitting.present().stream())
-                    .filter(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes())
-                    .map(Attendee::person),
-            () ->
-                decisions()
-                    .limit(1)
-                    .filter(step -> step.met().isPresent())
-                    .flatMap(step -> holders(step.step().owner())))
+    List<PersonId> usual = usual();
+    Stream<PersonId> redirected =
+        ReportStatus.of(review.review(), caseFile.journal()).redirection().stream()
+            .flatMap(entry -> ReportStatus.signerOf(entry.event()).stream())
+            .filter(person -> !usual.contains(person) && standIns().contains(person));
+    return Stream.concat(usual.stream(), redirected).toList();
+  }
+
+  /**
+   * Returns who may sign in place of the usual signers. The business unit writes the report, so it
+   * cannot stand in.
+   */
+  public List<PersonId> standIns() {
+    if (template.signer().stream().flatMap(this::holders).anyMatch(this::canRead)) {
+      return List.of();
+    }
+    List<PersonId> usual = usual();
+    Authority authority = authority();
+    return groups()
+        .flatMap(Supplier::get)
+        .distinct()
+        .filter(person -> !usual.contains(person) && !authority.isBusinessUnit(person))
+        .filter(this::canRead)
+        .toList();
+  }
+
+  private List<PersonId> usual() {
+    return groups()
         .map(group -> group.get().distinct().filter(this::canRead).toList())
         .filter(group -> !group.isEmpty())
         .findFirst()
         .orElse(List.of());
+  }
+
+  private Stream<Supplier<Stream<PersonId>>> groups() {
+    Optional<Sitting> meeting = meeting();
+    return Stream.of(
+        () -> template.signer().stream().flatMap(this::holders),
+        () -> meeting.flatMap(Sitting::chair).stream(),
+        () ->
+            meeting.stream()
+                .flatMap(sitting -> sitting.present().stream())
+                .filter(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes())
+                .map(Attendee::person),
+        () ->
+            decisions()
+                .limit(1)
+                .filter(step -> step.met().isPresent())
+                .flatMap(step -> holders(step.step().owner())));
+  }
+
+  private Authority authority() {
+    return Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
   }
 
   private Stream<StepStatus> decisions() {
@@ -65,7 +104,7 @@ public record ReportSigners(
   }
 
   private Stream<PersonId> holders(Owner owner) {
-    Authority authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = authority();
     return caseFile.frameworks().version(review.version()).stream()
         .map(framework -> authority.seats(framework, now.facts()))
         .flatMap(

@@ -19,6 +19,10 @@ public interface Readership {
   List<PersonId> reportSigners(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template);
 
+  /** Returns to whom the sign-off of a review's report may be redirected. */
+  List<PersonId> reportStandIns(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template);
+
   /** Returns whether a person has access to the case and has yet to make its declarations. */
   boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person);
 }

@@ -8,7 +8,9 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReviewAnswers;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates editing a review's report, sending it to the chair and the chair's response. */
@@ -33,12 +35,25 @@ record ReportValidator(
       validateSection(saved, template.get());
     } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
       requireEditor(signers);
-      requireDecision(review.get(), template.get());
-      if (!signers.contains(submitted.chair())) {
-        result.addViolation(Reason.input("chair", "Select a person who can sign off this report."));
-      }
+      requireReady(review.get(), template.get());
+      requireAnsweredChallenges();
+      requireSigner(signers.contains(submitted.chair()));
+    } else if (event instanceof ReportEvent.ReportRedirected redirected) {
+      requireEditor(signers);
+      requireReady(review.get(), template.get());
+      requireAnsweredChallenges();
+      requireSigner(
+          signers.contains(redirected.signer())
+              || readership
+                  .reportStandIns(caseFile, context.assessment(), review.get(), template.get())
+                  .contains(redirected.signer()));
+      result.addViolation(
+          NarrativeCheck.required(
+              redirected.answers(),
+              ReportEvent.ReportRedirected.REASON,
+              "Enter the reason for another signer."));
     } else if (event instanceof ReportEvent.ReportSignedOff signed) {
-      requireDecision(review.get(), template.get());
+      requireReady(review.get(), template.get());
       requireAwaited(event, signed.submission());
     } else if (event instanceof ReportEvent.ReportReturned returned) {
       requireAwaited(event, returned.submission());
@@ -68,11 +83,40 @@ record ReportValidator(
         NarrativeCheck.optional(saved.answers(), ReportEvent.ReportSectionSaved.TEXT));
   }
 
-  private void requireDecision(ReviewStatus review, ReportTemplate template) {
+  private void requireSigner(boolean allowed) {
+    if (!allowed) {
+      result.addViolation(Reason.input("chair", "Select a person who can sign off this report."));
+    }
+  }
+
+  private void requireReady(ReviewStatus review, ReportTemplate template) {
     if (!ReportStatus.isDecided(review, template)) {
       result.addViolation(
           Reason.integrity(
               "review", "The report cannot be signed off until the decision is final."));
+      return;
+    }
+    ReportContent content =
+        new ReportContent(
+            template,
+            ReportStatus.of(review.review(), caseFile.journal()),
+            new ReviewAnswers(
+                context.framework(), context.assessment().facts(), review, caseFile.journal()),
+            context.assessment().plan());
+    for (ReportTemplate.Section section : content.missing()) {
+      result.addStrictRequirement(
+          Reason.input(section.id(), "Write the section “" + section.name() + "”."),
+          "Recorded without the report’s section “" + section.name() + "”.");
+    }
+  }
+
+  private void requireAnsweredChallenges() {
+    if (ScrutinyValidator.countUnanswered(caseFile.journal()) > 0) {
+      result.addStrictRequirement(
+          Reason.integrity(
+              "challenge",
+              "Answer the scrutineer’s challenge before you send the report for sign-off."),
+          "Recorded before the scrutineer’s challenge was answered.");
     }
   }
 

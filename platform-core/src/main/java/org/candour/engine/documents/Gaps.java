@@ -14,6 +14,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
@@ -143,6 +144,15 @@ public final class Gaps {
   /** Whether a correction, the contact log or the author's replies have filled the gap. */
   private static boolean isCompletedSince(
       Gap gap, KnownEntry known, Assessment assessment, Journal journal) {
+    if (known.event() instanceof ReportEvent report) {
+      return journal
+          .active()
+          .anyMatch(
+              later ->
+                  later.sequence() > known.sequence()
+                      && later.event() instanceof ReportEvent.ReportSubmitted again
+                      && again.review().equals(report.review()));
+    }
     if (gap.description().equals(WITHOUT_CONTENT)) {
       return known.event() instanceof ProgressEvent.StepDone sent
           && ReturnContent.isPresent(sent, journal.known());

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
@@ -19,13 +21,15 @@ import org.candour.engine.assessment.StepStatus;
  * @param response the chair's sign-off or request for changes to the latest submission
  * @param submittedBy who last sent it for sign-off
  * @param signOffLapsed whether the report was signed off and has been changed since
+ * @param redirection the latest entry that sent it to another signer
  */
 public record ReportStatus(
     Map<String, JournalEntry> edits,
     Optional<JournalEntry> submission,
     Optional<JournalEntry> response,
     Optional<PersonId> submittedBy,
-    boolean signOffLapsed) {
+    boolean signOffLapsed,
+    Optional<JournalEntry> redirection) {
 
   public ReportStatus {
     edits = Map.copyOf(edits);
@@ -44,6 +48,7 @@ public record ReportStatus(
     Optional<JournalEntry> submission = Optional.empty();
     Optional<JournalEntry> response = Optional.empty();
     Optional<PersonId> submittedBy = Optional.empty();
+    Optional<JournalEntry> redirection = Optional.empty();
     boolean everSigned = false;
     for (JournalEntry entry : journal) {
       if (!(entry.event() instanceof ReportEvent event) || !event.review().equals(review)) {
@@ -54,10 +59,13 @@ public record ReportStatus(
         submission = Optional.empty();
         // a request for changes stays on show while the changes are made
         response = response.filter(ReportStatus::requestsChanges);
-      } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
+      } else if (signerOf(event).isPresent()) {
         submission = Optional.of(entry);
+        if (event instanceof ReportEvent.ReportRedirected) {
+          redirection = submission;
+        }
         PersonId author = entry.metadata().by().person();
-        if (submittedBy.isEmpty() || !submitted.chair().equals(author)) {
+        if (submittedBy.isEmpty() || !signerOf(event).equals(Optional.of(author))) {
           submittedBy = Optional.of(author);
         }
         response = Optional.empty();
@@ -68,7 +76,18 @@ public record ReportStatus(
       }
     }
     boolean signed = response.filter(entry -> !requestsChanges(entry)).isPresent();
-    return new ReportStatus(edits, submission, response, submittedBy, everSigned && !signed);
+    return new ReportStatus(
+        edits, submission, response, submittedBy, everSigned && !signed, redirection);
+  }
+
+  /** Returns to whom an event sends a report for sign-off; empty if it is not a submission. */
+  public static Optional<PersonId> signerOf(JournalEvent event) {
+    if (event instanceof ReportEvent.ReportRedirected redirected) {
+      return Optional.of(redirected.signer());
+    }
+    return event instanceof ReportEvent.ReportSubmitted submitted
+        ? Optional.of(submitted.chair())
+        : Optional.empty();
   }
 
   private static boolean requestsChanges(JournalEntry entry) {
@@ -101,12 +120,19 @@ public record ReportStatus(
   public Optional<PersonId> awaitedChair() {
     return submission
         .filter(entry -> state() == State.AWAITING_SIGN_OFF)
-        .map(entry -> ((ReportEvent.ReportSubmitted) entry.event()).chair());
+        .flatMap(entry -> signerOf(entry.event()));
   }
 
   /** Returns who has to act next: the chair, or the person who has to make the chair's changes. */
   public Optional<PersonId> assignee() {
     return state() == State.CHANGES_REQUESTED ? submittedBy : awaitedChair();
+  }
+
+  /** Returns a section's saved text; empty while it follows the record. */
+  public Optional<Value> savedText(String section) {
+    return Optional.ofNullable(edits.get(section))
+        .map(entry -> entry.event().answers().get(ReportEvent.ReportSectionSaved.TEXT))
+        .map(Value::open);
   }
 
   /** Returns the sequence number of a section's latest edit, or 0 if it has none. */

@@ -33,6 +33,10 @@ record ReportEntryFormatter(CaseNames names) {
     if (event instanceof ReportEvent.ReportSubmitted submitted) {
       return EntryText.of(report + " sent to " + names.person(submitted.chair()) + " for sign-off");
     }
+    if (event instanceof ReportEvent.ReportRedirected redirected) {
+      return EntryText.of(
+          report + " redirected to " + names.person(redirected.signer()) + " for sign-off");
+    }
     return EntryText.of(
         report
             + (event instanceof ReportEvent.ReportSignedOff

@@ -41,7 +41,8 @@ record ReportParser(FrameworkParseContext context) {
             .toList(),
         ids(section, "drafted from"),
         ids(section, "covers"),
-        section.flag("optional", false));
+        section.flag("optional", false),
+        section.flag("needs text", false));
   }
 
   private static List<String> requiredIds(YamlSection section, String key) {

@@ -87,6 +87,9 @@ record ReportChapterBuilder(
   private RuleDescription section(ReportTemplate.Section section) {
     StringBuilder text = new StringBuilder(section.name());
     text.append(section.optional() ? " (optional)." : ".");
+    if (section.needsText()) {
+      text.append(" It counts as empty until it has text.");
+    }
     if (!section.shows().isEmpty()) {
       List<String> listings =
           section.shows().stream().map(ReportTemplate.Listing::keyword).toList();

@@ -28,6 +28,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
           Corrected.class,
           ReportEvent.ReportSectionSaved.class,
           ReportEvent.ReportSubmitted.class,
+          ReportEvent.ReportRedirected.class,
           ReportEvent.ReportSignedOff.class,
           ReportEvent.ReportReturned.class,
           ReportEvent.ReportSectionRequested.class,

@@ -113,7 +113,7 @@ public enum FlashMessage {
   REPORT_SAVED("Section saved."),
   REPORT_SECTION_REQUESTED("Section requested. It is now one of its author’s tasks."),
   PERIOD_REPORT_SENT("Report sent for approval. Its figures are now frozen."),
-  REPORT_SUBMITTED("Report sent for sign-off. It is now one of the chair’s tasks."),
+  REPORT_SUBMITTED("Report sent for sign-off. It is now one of the signer’s tasks."),
   REPORT_READY("The report is ready for you to read and sign off."),
   REPORT_SIGNED_OFF("Report signed off. It can now be downloaded and sent."),
   REPORT_RETURNED("Report returned with your comments."),

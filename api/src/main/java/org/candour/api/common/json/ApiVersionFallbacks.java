@@ -272,6 +272,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   BusinessEvent.MeetingSubmitted.class,
                   new Fallback(DECEMBER_30, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  ReportEvent.ReportRedirected.class,
+                  new Fallback(DECEMBER_30, ReportEvent.ReportSubmitted.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(
                   BusinessEvent.ItemRaised.class,

@@ -22,6 +22,10 @@ public final class ReportCommandParser {
               "submit-report",
               (json, review) ->
                   new ReportCommand.SubmitReport(review, json.optionalPerson("chair")),
+              "redirect-report",
+              (json, review) ->
+                  new ReportCommand.RedirectReport(
+                      review, json.person("chair"), json.narrative("reason")),
               "sign-off-report",
               (json, review) ->
                   new ReportCommand.SignOffReport(review, json.sequenceNumber("submission")),

@@ -1,12 +1,15 @@
 package org.candour.api.reviews.reports;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus;
 
@@ -25,7 +28,12 @@ public record ReportResponse(
     List<SectionResponse> sections,
     List<SignerResponse> signers,
     boolean canEdit,
-    boolean canSignOff)
+    boolean canSignOff,
+    List<SignerResponse> standIns,
+    Optional<String> redirectionReason,
+    List<SourceResponse> sources,
+    List<String> recommendations,
+    List<String> coveredQuestions)
     implements JsonResponse {
 
   /** Who did something to the report, and when. */
@@ -36,7 +44,20 @@ public record ReportResponse(
   }
 
   /** A person who can be asked to sign the report off. */
-  public record SignerResponse(String person, String name) {}
+  public record SignerResponse(String person, String name, Optional<LocalDate> awayUntil) {}
+
+  /** Something that a section lacks. */
+  public record GapResponse(String text, boolean blocking) {}
+
+  /** A passage of the record that can be quoted. */
+  public record SourceResponse(
+      String from, String about, String text, boolean keyEvent, List<String> sections) {
+
+    static SourceResponse of(ReportSource source) {
+      return new SourceResponse(
+          source.from(), source.about(), source.text(), source.keyEvent(), source.sections());
+    }
+  }
 
   /** A table that is built from the record. */
   public record TableResponse(String name, List<String> columns, List<List<String>> rows) {}
@@ -50,7 +71,8 @@ public record ReportResponse(
       List<TableResponse> tables,
       String text,
       Optional<Long> revision,
-      Optional<ActResponse> edited) {
+      Optional<ActResponse> edited,
+      List<GapResponse> gaps) {
 
     static SectionResponse of(ReportSection section) {
       return new SectionResponse(
@@ -63,7 +85,8 @@ public record ReportResponse(
               .toList(),
           section.text(),
           Optional.of(section.revision()).filter(revision -> revision > 0),
-          section.edit().map(ActResponse::of));
+          section.edit().map(ActResponse::of),
+          section.gaps().stream().map(gap -> new GapResponse(gap.text(), gap.blocking())).toList());
     }
   }
 
@@ -80,10 +103,25 @@ public record ReportResponse(
         report.signOff().map(ActResponse::of),
         report.requestedChanges(),
         report.sections().stream().map(SectionResponse::of).toList(),
-        report.signers().stream()
-            .map(person -> new SignerResponse(person.value(), report.nameOf(person)))
-            .toList(),
+        signers(report, report.signers()),
         report.canEdit(),
-        report.canSignOff());
+        report.canSignOff(),
+        signers(report, report.canEdit() ? report.signerChoice().standIns() : List.of()),
+        report.redirectionReason(),
+        report.sources().stream().map(SourceResponse::of).toList(),
+        report.recommendationsWithoutActions(),
+        report.coveredQuestions());
+  }
+
+  private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {
+    return people.stream()
+        .map(
+            person ->
+                new SignerResponse(
+                    person.value(),
+                    report.nameOf(person),
+                    Optional.ofNullable(report.signerChoice().absences().get(person))
+                        .map(CoverPeriod::until)))
+        .toList();
   }
 }

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.reviews.reports.ReportText;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
@@ -123,34 +124,37 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
             .orElse("Draft, not yet submitted.");
   }
 
-  GeneratedPaper toPaper(Letterhead letterhead) {
-    List<Passage> passages = new ArrayList<>(List.of(new Passage.Words(byline())));
+  /** Returns the report as its page and its downloads show it. The first section is a table. */
+  public SectionedDocument document() {
+    List<SectionedDocument.Section> printed = new ArrayList<>();
     for (Section section : sections) {
-      passages.add(new Passage.Heading(section.heading()));
-      if (section.equals(sections.get(0))) {
-        passages.add(
-            new Passage.Table(
-                section.heading(),
-                List.of("Measure", "Result"),
-                section.lines().stream().map(line -> List.of(line.label(), line.text())).toList()));
-      } else {
-        section
-            .lines()
-            .forEach(
-                line ->
-                    passages.add(
-                        line.label().isEmpty()
-                            ? new Passage.Words(line.text())
-                            : new Passage.Answer(line.label(), line.text())));
-      }
+      printed.add(
+          SectionedDocument.Section.headed(Integer.toString(printed.size() + 1), section.heading())
+              .with(printed.isEmpty() ? List.of(asTable(section)) : asParagraphs(section)));
     }
-    boolean draft = audit.submitted().isEmpty();
-    return new GeneratedPaper(
-        audit.type().name() + ": " + audit.reference(),
-        draft ? "OFFICIAL-SENSITIVE - DRAFT" : "OFFICIAL-SENSITIVE",
-        passages,
-        audit.reference() + " Report" + (draft ? " (draft)" : ""),
-        Optional.of(letterhead),
-        List.of());
+    return new SectionedDocument(
+        audit.type().name() + ": " + audit.reference(), List.of(byline()), printed);
+  }
+
+  private static Passage asTable(Section section) {
+    return new Passage.Table(
+        section.heading(),
+        List.of("Measure", "Result"),
+        section.lines().stream().map(line -> List.of(line.label(), line.text())).toList());
+  }
+
+  private static List<Passage> asParagraphs(Section section) {
+    return section.lines().stream()
+        .map(line -> new ReportText.Paragraph(line.label(), line.text()).toPassage())
+        .toList();
+  }
+
+  GeneratedPaper toPaper(Letterhead letterhead) {
+    return document()
+        .toPaper(
+            SectionedDocument.SENSITIVE,
+            audit.reference() + " Report",
+            audit.submitted().isEmpty(),
+            letterhead);
   }
 }

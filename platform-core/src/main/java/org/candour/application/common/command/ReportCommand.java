@@ -29,6 +29,11 @@ public sealed interface ReportCommand extends Command {
   @CommandLabel("Send a report for sign-off")
   record SubmitReport(String review, Optional<PersonId> chair) implements ReportCommand {}
 
+  /** Sends the report for sign-off to someone in place of the usual signer. */
+  @Stored("RedirectReport")
+  @CommandLabel("Send a report to another signer")
+  record RedirectReport(String review, PersonId signer, String reason) implements ReportCommand {}
+
   /** Signs off the version that the entry with this sequence number submitted. */
   @Stored("SignOffReport")
   @CommandLabel("Sign off a report")

@@ -40,6 +40,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
@@ -131,6 +132,7 @@ public final class JournalFormat {
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
+            .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
@@ -206,6 +208,12 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Long> notice();
+  }
+
+  /** Omits the first layout, to match entries written before the field existed. */
+  interface ReportSubmittedMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Integer> layout();
   }
 
   /** Omits an absent audit, to match entries written before the field existed. */

@@ -9,6 +9,7 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -21,20 +22,30 @@ public final class RollingUpgrade {
 
   /** The kinds of entry that this release adds. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
-      Set.of(DisclosureEvent.MatchesConfirmed.class, BusinessEvent.MeetingSubmitted.class);
+      Set.of(
+          DisclosureEvent.MatchesConfirmed.class,
+          BusinessEvent.MeetingSubmitted.class,
+          ReportEvent.ReportRedirected.class);
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 
   private RollingUpgrade() {}
 
   static void requireReadable(JournalEvent event, Store.Tx tx) {
-    if (NEW_EVENTS.contains(event.getClass()) && isUnderWay(tx)) {
+    if (isNew(event) && isUnderWay(tx)) {
       Reason reason =
           Reason.integrity(
                   "upgrade", "This cannot be recorded while the service is being upgraded.")
               .withRemedy("Try again in a few minutes.");
       throw RollbackException.refused(reason);
     }
+  }
+
+  /** The previous release also refuses an entry of a known kind that has a new field. */
+  private static boolean isNew(JournalEvent event) {
+    return NEW_EVENTS.contains(event.getClass())
+        || (event instanceof ReportEvent.ReportSubmitted submitted
+            && submitted.layout().isPresent());
   }
 
   /** A probe from before this node started may have come from the process that it replaced. */

@@ -20,10 +20,11 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.application.reviews.reports.ReportText;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
@@ -247,11 +248,10 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
           && status.outstanding(write.section()).isEmpty()) {
         return Optional.empty();
       }
-      if (status.revision(write.section()) != write.revision()) {
-        throw new RollbackException(
-            new Outcome.Changed<>(
-                new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.READER)));
-      }
+      SectionedDocument.requireRevision(
+          status.revision(write.section()),
+          write.revision(),
+          () -> new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.READER));
     }
     return Optional.of(
         new ReportEvent.ReportSectionSaved(

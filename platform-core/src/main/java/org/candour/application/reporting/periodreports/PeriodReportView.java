@@ -1,9 +1,12 @@
 package org.candour.application.reporting.periodreports;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -83,6 +86,18 @@ public record PeriodReportView(
           .map(name -> "Written by " + name + ".");
     }
 
+    /** Returns the section as it is printed before its tables. */
+    public SectionedDocument.Section printed(boolean draft) {
+      SectionedDocument.Section printed =
+          SectionedDocument.Section.headed(id(), heading())
+              .withText(text)
+              .withText(byline().orElse(""));
+      if (isMissing() && draft) {
+        return printed.orElse("[The text of this section has not been written.]");
+      }
+      return tables.isEmpty() ? printed.orElse("None.") : printed;
+    }
+
     public boolean isMissing() {
       return !template.optional() && text.isEmpty();
     }
@@ -107,6 +122,22 @@ public record PeriodReportView(
         .flatMap(section -> section.tables().stream())
         .filter(table -> table.id().equals(id))
         .findFirst();
+  }
+
+  /** Returns a section's gaps. If it has to be written, that is the first. */
+  public List<SectionGap> gapsIn(Section section) {
+    List<SectionGap> found = new ArrayList<>();
+    for (Gap gap : gaps) {
+      if (gap.section().equals(section.id())) {
+        found.add(new SectionGap(gap.text(), found.isEmpty() && section.isMissing()));
+      }
+    }
+    return found;
+  }
+
+  /** Whether the caller can write or request any section. */
+  public boolean isBeingWritten() {
+    return canRequest() || sections.stream().anyMatch(Section::canWrite);
   }
 
   /** Whether the caller can ask others to write sections. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.StepStatus;
@@ -30,6 +31,11 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
    */
   public static Contributions of(ReviewRecord record, Predicate<StepStatus> included) {
     return of(record, included, Optional.empty());
+  }
+
+  /** Reads the contributions to the steps that a report draws on. */
+  static Contributions inReport(ReviewRecord record, ReportTemplate template) {
+    return of(record, step -> template.drawsOn(record.review().type(), step.step().id()));
   }
 
   /** Also counts attendance at a meeting that has not yet recorded its decision. */

@@ -72,7 +72,7 @@ public record RecordedAnswers(
         .collect(Collectors.joining("\n"));
   }
 
-  private static String absent(Contributions contributions) {
+  static String absent(Contributions contributions) {
     return contributions.absent().isEmpty()
         ? "None"
         : contributions.absent().entrySet().stream()

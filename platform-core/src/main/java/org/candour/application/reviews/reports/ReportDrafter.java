@@ -9,14 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
@@ -26,45 +25,22 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Drafts the sections of a report from the record. Narrative answers become text that can be
- * edited. Dates, names and choices become tables, which are changed by correcting the record.
+ * Drafts the tables of a report from the record's dates, names and choices. They are changed by
+ * correcting the record.
  */
-record ReportDrafter(ReviewRecord record, ReportTemplate template, String partnership) {
+record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout layout) {
 
   private static final String NOT_RECORDED = "Not recorded";
-
-  /** Returns the narrative answers, each under its question unless there is only one. */
-  String text(ReportTemplate.Section section) {
-    List<ReviewRecord.Answer> answers =
-        answers(section).filter(ReviewRecord.Answer::isNarrative).toList();
-    if (answers.size() == 1 && !answers.get(0).fromAgency() && section.shows().isEmpty()) {
-      return answers.get(0).text();
-    }
-    return answers.stream()
-        .map(answer -> subheading(answer, answers) + "\n" + answer.text())
-        .collect(Collectors.joining("\n\n"));
-  }
-
-  private static String subheading(ReviewRecord.Answer answer, List<ReviewRecord.Answer> all) {
-    String label = label(answer, all);
-    return ReportText.isSubheading(label) ? label : label + ":";
-  }
-
-  private static String label(ReviewRecord.Answer answer, List<ReviewRecord.Answer> all) {
-    boolean repeated =
-        all.stream().filter(other -> other.field().id().equals(answer.field().id())).count() > 1;
-    return (answer.fromAgency() || repeated ? answer.source() + ": " : "") + answer.field().label();
-  }
-
-  private Stream<ReviewRecord.Answer> answers(ReportTemplate.Section section) {
-    return section.answers().stream().flatMap(id -> record.answers(id, template).stream());
-  }
+  private static final String ACCOUNT_SECTION = "what-happened";
+  private static final String PROCEEDINGS = "parallel-proceedings";
 
   /** Returns the tables that come before the section's text. */
   List<Passage.Table> leadingTables(ReportTemplate.Section section) {
@@ -78,22 +54,19 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
           details.addAll(subject());
           tables.add(relatives());
         }
-        case AGENCIES ->
-            tables.addAll(
-                Contributions.of(
-                        record, step -> template.drawsOn(record.review().type(), step.step().id()))
-                    .tables());
+        case AGENCIES -> tables.addAll(Contributions.inReport(record, template).tables());
         case DECISION_MAKERS -> tables.add(decisionMakers());
         case ACTIONS -> {} // they follow the learning that they respond to
       }
     }
-    List<ReviewRecord.Answer> answers =
-        answers(section)
+    List<ReviewAnswer> answers =
+        record.answers().in(section, template).stream()
             .filter(answer -> !answer.isNarrative())
             // the table of relatives replaces a referral's own list of them
             .filter(answer -> !listsRelatives(section) || answer.field().kind() != FieldKind.GROUP)
             .toList();
-    answers.forEach(answer -> details.add(List.of(label(answer, answers), answer.text())));
+    answers.forEach(
+        answer -> details.add(List.of(SectionTextDrafter.label(answer, answers), answer.text())));
     tables.add(0, new Passage.Table(section.name(), ReportSection.DETAIL_COLUMNS, details));
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
   }
@@ -111,16 +84,42 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
   }
 
   /** Returns the tables that come after the section's text. */
-  List<Passage.Table> trailingTables(ReportTemplate.Section section) {
-    List<List<String>> actions =
-        record.view().assessment().plan().actions().stream()
-            .filter(action -> action.review().equals(record.review().review()))
-            .filter(
-                action ->
-                    action
-                        .step()
-                        .map(step -> template.drawsOn(record.review().type(), step))
-                        .orElse(true))
+  List<Passage.Table> trailingTables(ReportTemplate.Section section, List<ActionStatus> actions) {
+    List<Passage.Table> tables = new ArrayList<>();
+    if (layout == ReportLayout.NARRATIVE && listsKeyEvents(section)) {
+      tables.add(keyEvents());
+    }
+    if (section.shows().contains(ReportTemplate.Listing.ACTIONS)) {
+      tables.add(actions(actions));
+    }
+    return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
+  }
+
+  private boolean listsKeyEvents(ReportTemplate.Section section) {
+    return template.section(ACCOUNT_SECTION).isPresent()
+        ? section.id().equals(ACCOUNT_SECTION)
+        : section.shows().contains(ReportTemplate.Listing.AGENCIES);
+  }
+
+  private Passage.Table keyEvents() {
+    return new Passage.Table(
+        "Key events",
+        List.of("Date", "Agency", "Event"),
+        record.keyEvents(template).stream()
+            .map(
+                event ->
+                    List.of(
+                        event.text(Chronology.DAY),
+                        event.agencyName(),
+                        event.text(Chronology.EVENT)))
+            .toList());
+  }
+
+  private Passage.Table actions(List<ActionStatus> actions) {
+    return new Passage.Table(
+        "Actions",
+        List.of("Action", "Owner", "Due date"),
+        actions.stream()
             .map(
                 action ->
                     List.of(
@@ -128,15 +127,12 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
                         action.person().map(person -> record.personName(person) + ", ").orElse("")
                             + record.agencyName(action.agency()),
                         LondonTime.format(action.by())))
-            .toList();
-    return section.shows().contains(ReportTemplate.Listing.ACTIONS) && !actions.isEmpty()
-        ? List.of(new Passage.Table("Actions", List.of("Action", "Owner", "Due date"), actions))
-        : List.of();
+            .toList());
   }
 
   private List<List<String>> caseDetails() {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("Partnership", partnership));
+    rows.add(List.of("Partnership", record.view().framework().name()));
     rows.add(List.of("Our reference", record.view().reference()));
     if (template.referenceQuestion().isPresent()) {
       rows.add(
@@ -155,12 +151,19 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
     }
     for (StepStatus step : decided()) {
       record
+          .answers()
           .completion(step)
           .filter(entry -> entry.event().basedOnSitting().isPresent())
           .ifPresent(
               entry ->
                   rows.add(
                       List.of("Date of the meeting", LondonTime.format(entry.happened().day()))));
+    }
+    if (layout == ReportLayout.NARRATIVE && !template.draftsFrom(PROCEEDINGS)) {
+      record
+          .answers()
+          .to(PROCEEDINGS, template)
+          .forEach(answer -> rows.add(List.of("Parallel proceedings", answer.text())));
     }
     return rows;
   }
@@ -234,6 +237,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
     Map<String, List<String>> rows = new LinkedHashMap<>();
     for (StepStatus step : decided()) {
       record
+          .answers()
           .completion(step)
           .ifPresent(
               entry ->

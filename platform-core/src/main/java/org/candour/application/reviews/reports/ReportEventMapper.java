@@ -3,9 +3,10 @@ package org.candour.application.reviews.reports;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -24,8 +25,18 @@ record ReportEventMapper(ReportView report) {
     if (command instanceof ReportCommand.SubmitReport submit) {
       return List.of(submit(submit));
     }
+    if (command instanceof ReportCommand.RedirectReport redirect) {
+      requireSubmittable();
+      return List.of(
+          new ReportEvent.ReportRedirected(
+              command.review(),
+              redirect.signer(),
+              ReportLayout.CURRENT,
+              Map.of(
+                  ReportEvent.ReportRedirected.REASON,
+                  new Value.Text(ReportText.normalise(redirect.reason())))));
+    }
     if (command instanceof ReportCommand.SignOffReport signOff) {
-      requireComplete();
       return List.of(new ReportEvent.ReportSignedOff(command.review(), signOff.submission()));
     }
     ReportCommand.ReturnReport changes = (ReportCommand.ReturnReport) command;
@@ -46,9 +57,7 @@ record ReportEventMapper(ReportView report) {
       if (text.map(section.get().text()::equals).orElse(section.get().edit().isEmpty())) {
         return List.of();
       }
-      if (section.get().revision() != command.revision()) {
-        throw new RollbackException(new Outcome.Changed<>(report));
-      }
+      SectionedDocument.requireRevision(section.get().revision(), command.revision(), () -> report);
     }
     Map<String, Value> answers =
         text.map(
@@ -60,52 +69,32 @@ record ReportEventMapper(ReportView report) {
     JournalEvent saved =
         new ReportEvent.ReportSectionSaved(command.review(), command.section(), answers);
     // The chair's own amendment leaves the report with the chair.
-    return report.canSignOff() && report.decided() && report.signers().contains(report.reader())
-        ? List.of(saved, new ReportEvent.ReportSubmitted(command.review(), report.reader()))
-        : List.of(saved);
+    return report.staysWithEditor() ? List.of(saved, submission(report.reader())) : List.of(saved);
   }
 
   private JournalEvent submit(ReportCommand.SubmitReport command) {
+    requireSubmittable();
+    if (command.chair().isEmpty() && report.signers().size() != 1) {
+      throw RollbackException.refused(
+          Reason.input("chair", "Select who will sign off the report."));
+    }
+    return submission(command.chair().orElseGet(() -> report.signers().get(0)));
+  }
+
+  private JournalEvent submission(PersonId chair) {
+    return new ReportEvent.ReportSubmitted(
+        report.review().review(), chair, Optional.of(ReportLayout.CURRENT));
+  }
+
+  private void requireSubmittable() {
     if (!report.decided()) {
-      throw refusal(
-          List.of(
-              Reason.integrity(
-                  "review", "Record the decision before you send the report for sign-off.")));
+      throw RollbackException.refused(
+          Reason.integrity(
+              "review", "Record the decision before you send the report for sign-off."));
     }
-    requireComplete();
     if (report.state() == ReportStatus.State.SIGNED_OFF && !report.outdated()) {
-      throw refusal(
-          List.of(Reason.integrity("review", "This report has already been signed off.")));
+      throw RollbackException.refused(
+          Reason.integrity("review", "This report has already been signed off."));
     }
-    PersonId chair =
-        command
-            .chair()
-            .or(
-                () ->
-                    report.signers().size() == 1
-                        ? Optional.of(report.signers().get(0))
-                        : Optional.empty())
-            .orElseThrow(
-                () ->
-                    refusal(
-                        List.of(Reason.input("chair", "Select who will sign off the report."))));
-    return new ReportEvent.ReportSubmitted(command.review(), chair);
-  }
-
-  private void requireComplete() {
-    List<Reason> missing =
-        report.missingSections().stream()
-            .map(
-                section ->
-                    Reason.input(
-                        section.id(), "Write the section “" + section.template().name() + "”."))
-            .toList();
-    if (!missing.isEmpty()) {
-      throw refusal(missing);
-    }
-  }
-
-  private static RollbackException refusal(List<Reason> reasons) {
-    return RollbackException.refused(reasons);
   }
 }

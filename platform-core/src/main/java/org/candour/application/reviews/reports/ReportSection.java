@@ -2,6 +2,9 @@ package org.candour.application.reviews.reports;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.pathway.ReportTemplate;
@@ -14,6 +17,7 @@ import org.candour.domain.pathway.ReportTemplate;
  * @param draft the text that the record gives
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
  * @param edit who saved the text; empty while the section follows the record
+ * @param written whether it has text of the report's own, and so answers the questions it covers
  */
 public record ReportSection(
     ReportTemplate.Section template,
@@ -24,7 +28,9 @@ public record ReportSection(
     List<Passage.Table> trailingTables,
     String draft,
     long revision,
-    Optional<ReportView.Act> edit) {
+    Optional<ReportView.Act> edit,
+    boolean written,
+    List<SectionGap> gaps) {
 
   /** The columns of a table of labelled values, which a page shows as a summary list. */
   public static final List<String> DETAIL_COLUMNS = List.of("Item", "Details");
@@ -32,6 +38,7 @@ public record ReportSection(
   public ReportSection {
     leadingTables = List.copyOf(leadingTables);
     trailingTables = List.copyOf(trailingTables);
+    gaps = List.copyOf(gaps);
   }
 
   public String id() {
@@ -42,12 +49,34 @@ public record ReportSection(
     return number + ". " + template.name();
   }
 
-  public boolean isEmpty() {
-    return text.isEmpty() && leadingTables.isEmpty() && trailingTables.isEmpty();
-  }
-
   /** Whether it has to be written before the report can be sent for sign-off. */
   public boolean isMissing() {
-    return isEmpty() && !template.optional();
+    return gaps.stream().anyMatch(SectionGap::blocking);
+  }
+
+  /** Returns the lines of its text that are recommendations. */
+  public List<String> recommendations() {
+    return Recommendations.in(template.name(), text);
+  }
+
+  /** Returns the section as it is printed. */
+  public SectionedDocument.Section printed() {
+    return layOut(text).orElse("Nothing has been recorded under this heading.");
+  }
+
+  /** Returns only what the record lists in it. */
+  public SectionedDocument.Section listed() {
+    return layOut("");
+  }
+
+  private SectionedDocument.Section layOut(String shownText) {
+    return SectionedDocument.Section.headed(id(), heading())
+        .with(leadingTables)
+        .with(genogram.map(Passage.Picture::new).stream().toList())
+        .withText(shownText)
+        .with(
+            trailingTables.stream()
+                .flatMap(table -> Stream.<Passage>of(new Passage.Answer(table.name(), ""), table))
+                .toList());
   }
 }

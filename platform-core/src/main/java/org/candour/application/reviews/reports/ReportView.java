@@ -14,7 +14,9 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.cases.ScrutinyValidator;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.validation.Journal;
 
 /**
  * A review's report as shown to a reader.
@@ -22,7 +24,6 @@ import org.candour.engine.reports.ReportStatus;
  * @param sections the content; once submitted, as it was at the submission
  * @param decided whether the decisions that it reports are final
  * @param outdated whether the record has changed since the report was submitted
- * @param signers the people to whom it can be sent for sign-off
  */
 public record ReportView(
     CaseView caseView,
@@ -32,11 +33,10 @@ public record ReportView(
     List<ReportSection> sections,
     boolean decided,
     boolean outdated,
-    List<PersonId> signers) {
+    SignerChoice signerChoice) {
 
   public ReportView {
     sections = List.copyOf(sections);
-    signers = List.copyOf(signers);
   }
 
   /** Who did something to the report, in which role and when. */
@@ -78,13 +78,59 @@ public record ReportView(
     return state() != ReportStatus.State.SIGNED_OFF
         ? List.of()
         : sections.stream()
-            .filter(section -> !section.isEmpty())
+            .filter(ReportSection::written)
             .flatMap(section -> section.template().covers().stream())
             .toList();
   }
 
+  /** Returns the people to whom it can be sent for sign-off without a reason. */
+  public List<PersonId> signers() {
+    return signerChoice.usual();
+  }
+
+  /** Returns the passages that the reader can quote; none unless they can edit the report. */
+  public List<ReportSource> sources() {
+    return canEdit()
+        ? ReportSource.in(ReviewRecord.current(caseView, review), template)
+        : List.of();
+  }
+
+  /** Returns the recommendations in its text that no action of the case repeats. */
+  public List<String> recommendationsWithoutActions() {
+    List<String> actions =
+        caseView.assessment().plan().actions().stream()
+            .map(action -> action.description().displayText())
+            .toList();
+    return sections.stream()
+        .flatMap(section -> section.recommendations().stream())
+        .filter(recommendation -> !actions.contains(recommendation))
+        .distinct()
+        .toList();
+  }
+
+  /** Whether a scrutineer's challenge has to be answered before it is sent for sign-off. */
+  public boolean isChallenged() {
+    return ScrutinyValidator.countUnanswered(Journal.of(caseView.history())) > 0;
+  }
+
+  /** Whether an edit by the reader leaves the report with them for sign-off. */
+  public boolean staysWithEditor() {
+    return canSignOff() && decided && signers().contains(reader()) && !isChallenged();
+  }
+
+  /** Returns why the version that is fixed went to another signer, if it did. */
+  public Optional<String> redirectionReason() {
+    Optional<PersonId> signer =
+        status.fixedVersion().flatMap(entry -> ReportStatus.signerOf(entry.event()));
+    return status
+        .redirection()
+        .filter(entry -> ReportStatus.signerOf(entry.event()).equals(signer))
+        .map(entry -> entry.event().answers().get(ReportEvent.ReportRedirected.REASON))
+        .map(Value::displayText);
+  }
+
   public boolean canEdit() {
-    return isWritable() && (caseView.caller().inBusinessUnit() || signers.contains(reader()));
+    return isWritable() && (caseView.caller().inBusinessUnit() || signers().contains(reader()));
   }
 
   public boolean canSignOff() {

@@ -11,13 +11,13 @@ import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 
 /**
@@ -37,7 +37,10 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private ReportView build(CaseView view, ReviewStatus review, ReportTemplate template) {
     ReportStatus status = ReportStatus.of(review.review(), view.history());
-    List<ReportSection> current = sections(ReviewRecord.current(view, review), template, status);
+    ReportLayout layout =
+        status.fixedVersion().map(ReportLayout::of).orElse(ReportLayout.NARRATIVE);
+    List<ReportSection> current =
+        sections(ReviewRecord.current(view, review), template, status, layout);
     List<ReportSection> shown =
         status
             .fixedVersion()
@@ -51,7 +54,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         shown,
         ReportStatus.isDecided(review, template),
         !content(shown).equals(content(current)),
-        new ReportSigners(opened.caseFile(), opened.assessment(), review, template).all());
+        SignerChoice.of(
+            new ReportSigners(opened.caseFile(), opened.assessment(), review, template), request));
   }
 
   private Optional<List<ReportSection>> asSubmitted(
@@ -77,7 +81,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                             sections(
                                 new ReviewRecord(view, review, submission.sequence()),
                                 template,
-                                status)));
+                                status,
+                                ReportLayout.of(submission))));
   }
 
   private static List<List<Object>> content(List<ReportSection> sections) {
@@ -93,41 +98,44 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private List<ReportSection> sections(
-      ReviewRecord record, ReportTemplate template, ReportStatus status) {
-    ReportDrafter drafter = new ReportDrafter(record, template, record.view().framework().name());
+      ReviewRecord record, ReportTemplate template, ReportStatus status, ReportLayout layout) {
+    ReportDrafter drafter = new ReportDrafter(record, template, layout);
+    SectionTextDrafter texts = new SectionTextDrafter(record, template, layout);
+    ReportContent content =
+        new ReportContent(template, status, record.answers(), record.view().assessment().plan());
+    ReportGaps gaps = new ReportGaps(content, record.family().subject());
     // ages are fixed at submission, so that a birthday does not outdate the report
     LocalDate agesOn =
         LondonTime.dayOf(
             status.fixedVersion().map(entry -> entry.metadata().recorded()).orElse(request.now()));
     List<ReportSection> sections = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
-      Optional<JournalEntry> edit =
-          Optional.ofNullable(status.edits().get(section.id()))
-              .filter(
-                  entry ->
-                      entry.event().answers().containsKey(ReportEvent.ReportSectionSaved.TEXT));
-      String draft = drafter.text(section);
+      Optional<Value> saved = status.savedText(section.id());
+      String draft = texts.text(section);
+      String text = saved.map(ReportViewBuilder::text).orElse(draft);
       sections.add(
           new ReportSection(
               section,
               sections.size() + 1,
               drafter.leadingTables(section),
               drafter.genogram(section, agesOn),
-              edit.map(ReportViewBuilder::savedText).orElse(draft),
-              drafter.trailingTables(section),
+              text,
+              drafter.trailingTables(section, content.actions()),
               draft,
               status.revision(section.id()),
-              edit.map(entry -> ReportView.Act.of(entry, record.view()))));
+              saved
+                  .map(value -> status.edits().get(section.id()))
+                  .map(entry -> ReportView.Act.of(entry, record.view())),
+              content.isWritten(section),
+              gaps.of(section, text)));
     }
     return sections;
   }
 
-  private static String savedText(JournalEntry entry) {
-    Value text =
-        entry.event().answers().getOrDefault(ReportEvent.ReportSectionSaved.TEXT, new Value.Nil());
-    if (text.open() instanceof Value.Erased) {
+  private static String text(Value saved) {
+    if (saved instanceof Value.Erased) {
       return Redactor.MARKER;
     }
-    return text.open() instanceof Value.Text saved ? saved.text() : "";
+    return saved instanceof Value.Text text ? text.text() : "";
   }
 }

@@ -319,6 +319,7 @@ class JournalFormatTest {
         new ReportEvent.ReportSectionRequested(
             "review-1", "analysis", MO, LocalDate.of(2026, 3, 20)),
         new ReportEvent.ReportFiguresFrozen("review-1", ANSWERS),
+        new ReportEvent.ReportRedirected("review-1", MO, 2, ANSWERS),
         new ReportEvent.ReportSignedOff("review-1", 7),
         new ReportEvent.ReportReturned("review-1", 7, ANSWERS),
         new FamilyEvent.RelativeAdded("relative-1", ANSWERS),

@@ -8,6 +8,8 @@ import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
@@ -17,6 +19,7 @@ import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
@@ -77,7 +80,14 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   private static ReportTemplate.Section section(
       String id, List<ReportTemplate.Listing> shows, List<String> answers) {
     return new ReportTemplate.Section(
-        id, Sentence.capitalise(id), Optional.empty(), shows, answers, List.of("has-" + id), false);
+        id,
+        Sentence.capitalise(id),
+        Optional.empty(),
+        shows,
+        answers,
+        List.of("has-" + id),
+        false,
+        id.equals("decision"));
   }
 
   public Casework casework() {
@@ -96,9 +106,31 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   }
 
   Outcome<ReportView> execute(String person, ReportCommand command) {
-    return casework()
-        .reports()
-        .execute(user(person), decided.reference(), command, CommandOptions.now());
+    return execute(person, command, CommandOptions.now());
+  }
+
+  Outcome<ReportView> execute(String person, ReportCommand command, CommandOptions options) {
+    return casework().reports().execute(user(person), decided.reference(), command, options);
+  }
+
+  void onCase(String person, CaseCommand command) {
+    decided.at().onCase(person, decided.reference(), command);
+  }
+
+  /** Appends an event that no command of this release makes. */
+  void append(String person, JournalEvent event) {
+    PanelFixture.done(
+        casework()
+            .reports()
+            .runner()
+            .onCase(
+                user(person),
+                decided.reference(),
+                new ReportCommand.SubmitReport(REVIEW, Optional.empty()),
+                CommandOptions.now(),
+                (context, opened) ->
+                    new CaseCommandHandler(context).appendAndReload(opened, List.of(event)),
+                Optional::empty));
   }
 
   Outcome<ReportView> save(String person, String section, String text, long revision) {

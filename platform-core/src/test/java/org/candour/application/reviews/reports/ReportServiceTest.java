@@ -8,22 +8,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.ReportStatus.State;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -157,7 +164,9 @@ class ReportServiceTest {
     assertThat(covered(at, "manager")).isEmpty();
 
     at.signOff();
-    assertThat(covered(at, "manager")).contains("has-facts", "has-analysis");
+    assertThat(covered(at, "manager"))
+        .as("the facts only repeat the referral")
+        .containsExactly("has-analysis", "has-decision");
     assertThat(covered(at, "officer")).isEmpty();
 
     done(at.save("manager", "facts", "A push.", 0));
@@ -252,6 +261,95 @@ class ReportServiceTest {
                     "manager",
                     new ReportCommand.SubmitReport(REVIEW, Optional.of(new PersonId("nurse"))))))
         .containsExactly(Reason.Kind.INPUT);
+  }
+
+  @Test
+  void an_empty_section_or_open_challenge_refuses_it_but_only_flags_an_older_client(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    ReportCommand submit = new ReportCommand.SubmitReport(REVIEW, Optional.empty());
+    done(at.save("manager", "decision", "", 0));
+    at.decided().at().holds("scrutineer", "council");
+ at.onCase("scrutineer",
+        new ScrutinyCommand.NoteScrutiny(ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why?"));
+
+    assertThat(((Outcome.Refused<?>) at.execute("manager", submit)).reasons())
+        .flatMap(reason -> reason.field().stream().toList())
+        .as("the decision has a table, but needs text")
+        .containsExactly("analysis", "decision", "challenge");
+
+    CaseView flagged =
+        done(at.execute("manager", submit, CommandOptions.now().with(Strictness.PARTIAL)))
+            .caseView();
+    assertThat(Gaps.in(flagged.assessment(), flagged.history())).hasSize(3);
+  }
+
+  @Test
+  void shows_the_signer_the_gaps_that_did_not_stop_it(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+
+    assertThat(section(at.view("director"), "family").gaps())
+        .contains(SectionGap.advice("Date of birth, sex, ethnicity and disability not recorded"));
+  }
+
+  @Test
+  void offers_sources_to_its_writers_and_includes_each_agencys_involvement(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    ReportView report = at.view("manager");
+
+    assertThat(report.sources())
+        .extracting(ReportSource::quotation)
+        .contains("“Seen twice.” (Northshire Police)");
+    assertThat(report.sources())
+        .filteredOn(source -> source.suits("facts"))
+        .extracting(ReportSource::text)
+        .containsExactly("A fall.");
+    assertThat(at.view("nurse").sources()).isEmpty();
+    assertThat(section(report, "agencies").text())
+        .isEqualTo("Each agency’s involvement:\nNorthshire Police: Seen twice.");
+  }
+
+  @Test
+  void keeps_the_layout_in_which_an_earlier_release_submitted_it(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    done(at.save("manager", "analysis", "Written.", 0));
+    at.append("manager", new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director")));
+
+    ReportView report = at.view("director");
+    assertThat(section(report, "agencies").text()).isEmpty();
+    assertThat(report.outdated()).isFalse();
+  }
+
+  @Test
+  void is_redirected_with_a_reason_to_a_member_who_then_signs_it(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    PersonId nurse = new PersonId("nurse");
+    at.submit();
+
+    assertThat(refusal(at.execute("manager", new ReportCommand.RedirectReport(REVIEW, nurse, " "))))
+        .containsExactly(Reason.Kind.INPUT);
+    for (String outsider : List.of("manager", "officer")) {
+      assertThat(
+              refusal(
+                  at.execute(
+                      "manager",
+                      new ReportCommand.RedirectReport(REVIEW, new PersonId(outsider), "Away."))))
+          .containsExactly(Reason.Kind.INPUT);
+    }
+    ReportCommand redirect = new ReportCommand.RedirectReport(REVIEW, nurse, "The chair is away.");
+    assertThat(refusal(at.execute("nurse", redirect))).containsExactly(Reason.Kind.AUTHORITY);
+    done(at.execute("manager", redirect));
+
+    assertThat(tasks(at, "director")).isEmpty();
+    assertThat(tasks(at, "nurse")).containsExactly(ReportTask.Kind.SIGN_OFF);
+    ReportView amended = done(at.save("nurse", "facts", "Amended.", 0));
+    assertThat(amended.redirectionReason()).contains("The chair is away.");
+    assertThat(
+            done(at.execute(
+                    "nurse",
+                    new ReportCommand.SignOffReport(REVIEW, amended.submission().orElseThrow())))
+                .state())
+        .isEqualTo(State.SIGNED_OFF);
   }
 
   @Test

@@ -7,34 +7,20 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads an audit's report and the files on its worksheets. It renders no page. */
 @Path("p/{partnership}/scrutiny/audits/{reference}/download")
 @RequestScoped
-public class ScrutinyAuditDownload extends AbstractController {
+public class ScrutinyAuditDownload extends SectionedDownload {
 
   @Inject ScrutinyAuditService scrutinyAuditService;
   @Inject AttachmentService attachments;
-
-  @GET
-  @Path("word")
-  @Heavy
-  public Response word() {
-    return DownloadResponses.word(paper());
-  }
-
-  @GET
-  @Path("pdf")
-  @Heavy
-  public Response pdf() {
-    return DownloadResponses.pdf(paper());
-  }
 
   @GET
   @Path("{place: \\d{1,9}}/{file}")
@@ -45,7 +31,8 @@ public class ScrutinyAuditDownload extends AbstractController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private GeneratedPaper paper() {
-    return scrutinyAuditService.paper(user(), reference).orElseThrow(NotFoundException::new);
+  @Override
+  protected Optional<GeneratedPaper> paper() {
+    return scrutinyAuditService.paper(user(), reference);
   }
 }

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
+import org.candour.web.common.sections.PassageView;
 
 /**
  * View model of an audit's report, with the author's form while it is a draft.
@@ -37,6 +39,14 @@ public record ScrutinyReportPage(
               ScrutinyAuditEvent.RECOMMENDATION + (index + 1), work.recommendations().get(index));
     }
     return data;
+  }
+
+  public List<SectionedDocument.Section> sections() {
+    return report.document().sections();
+  }
+
+  public List<PassageView> passages(SectionedDocument.Section section) {
+    return PassageView.of(section);
   }
 
   /** Returns the URL of the report as a file in a format. */

@@ -1,7 +1,5 @@
 package org.candour.web.reporting.periodreports;
 
-import static org.candour.web.common.form.QuestionControls.numberOrZero;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -13,8 +11,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
@@ -24,7 +22,6 @@ import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
@@ -36,11 +33,12 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.sections.SectionEditor;
+import org.candour.web.common.sections.SectionFlow;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the annual and highlight reports, shows one, and handles writing and sending it. */
@@ -51,7 +49,6 @@ public class PeriodReportController extends AbstractController {
 
   private static final String REPORT = "{register}/{period}";
 
-  private static final Control<String> TEXT = Control.text("text");
   private static final Control<PersonId> AUTHOR =
       Control.text("author")
           .parse(PersonId::of, "Select who will write this section")
@@ -80,25 +77,56 @@ public class PeriodReportController extends AbstractController {
         ReportListPage.of(caller, periodReportService.list(caller.user())));
   }
 
+  /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
   @Path(REPORT)
   public Response report(
       @PathParam("register") String type,
       @PathParam("period") String period,
+      @QueryParam("preview") @Nullable String preview,
       @QueryParam("done") @Nullable String done) {
-    PeriodReportView report = open(new ReportKey(type, period));
-    return FormFlow.of(form -> reportPage(report, done)).show();
+    ReportKey key = new ReportKey(type, period);
+    PeriodReportView report = open(key);
+    if (preview != null || !report.isBeingWritten()) {
+      return FormFlow.of(form -> reportPage(report, done)).show();
+    }
+    List<SectionEditor.Entry> own =
+        PeriodEditorPage.outline(report).stream()
+            .filter(
+                entry -> report.canRequest() || report.section(entry.id()).orElseThrow().canWrite())
+            .toList();
+    return showEditor(key, report, SectionEditor.firstGap(own), done);
   }
 
-  /** Sends the report for approval. */
+  /** Sends the report for approval, after saving any section that is open in the editor. */
   @POST
   @Path(REPORT)
   @Heavy
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(
       @PathParam("register") String type, @PathParam("period") String period, FormData data) {
     ReportKey key = new ReportKey(type, period);
-    return FormFlow.of(form -> reportPage(open(key), null))
-        .refusals(reasons -> atSections(open(key), reasons))
+    PeriodReportView report = open(key);
+    String id = data.text("section");
+    if (report.section(id).isEmpty()) {
+      return sendForApproval(FormFlow.of(form -> reportPage(report, null)), key, report, data);
+    }
+    SectionFlow<PeriodReportView> editor = editor(key, id, null);
+    return editor.submit(
+        report,
+        data,
+        saver(key, id),
+        (saved, form) -> sendForApproval(editor.form(saved), key, saved, form));
+  }
+
+  private Response sendForApproval(
+      FormFlow flow, ReportKey key, PeriodReportView report, FormData data) {
+    List<SectionEditor.Entry> outline = PeriodEditorPage.outline(report);
+    return flow.refusals(
+            reasons ->
+                reasons.stream()
+                    .map(reason -> SectionEditor.errorAt(reason, outline, List.of()))
+                    .toList())
         .submit(
             data,
             options ->
@@ -109,20 +137,6 @@ public class PeriodReportController extends AbstractController {
                     CommandOptions.now().confirmingMatches(data.matchReason())),
             url(key),
             FlashMessage.PERIOD_REPORT_SENT);
-  }
-
-  private static List<FieldError> atSections(PeriodReportView report, List<Reason> reasons) {
-    List<FieldError> errors = new ArrayList<>();
-    for (Reason reason : reasons) {
-      String anchor =
-          reason
-              .field()
-              .flatMap(report::section)
-              .map(section -> "section-" + section.id())
-              .orElse("");
-      errors.add(FieldError.of(reason, anchor));
-    }
-    return errors;
   }
 
   @GET
@@ -147,15 +161,17 @@ public class PeriodReportController extends AbstractController {
   public Response section(
       @PathParam("register") String type,
       @PathParam("period") String period,
-      @PathParam("section") String id) {
+      @PathParam("section") String id,
+      @QueryParam("done") @Nullable String done) {
     ReportKey key = new ReportKey(type, period);
     PeriodReportView report = open(key);
-    return report.section(id).orElseThrow(NotFoundException::new).canWrite() || report.canRequest()
-        ? FormFlow.of(form -> sectionPage(report, id, false)).show()
+    require(report.section(id).isPresent());
+    return report.isBeingWritten()
+        ? showEditor(key, report, id, done)
         : PageResponses.redirectTo(url(key));
   }
 
-  /** Saves a section or requests it, according to the {@code do} field. */
+  /** Saves a section, and then does what the button says. */
   @POST
   @Path(REPORT + "/sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
@@ -165,60 +181,75 @@ public class PeriodReportController extends AbstractController {
       @PathParam("section") String id,
       FormData data) {
     ReportKey key = new ReportKey(type, period);
-    return data.is("do", "request") ? requestSection(key, id, data) : saveSection(key, id, data);
+    PeriodReportView report = open(key);
+    require(report.section(id).isPresent());
+    SectionFlow<PeriodReportView> editor = editor(key, id, null);
+    return data.is("do", "request")
+        ? editor.submit(
+            report,
+            data,
+            saver(key, id),
+            (saved, form) -> requestSection(editor.form(saved), key, id, form))
+        : editor.submit(report, data, saver(key, id));
   }
 
-  private Response requestSection(ReportKey key, String id, FormData data) {
+  private Response requestSection(FormFlow flow, ReportKey key, String id, FormData data) {
     Supplier<PeriodReportCommand> command =
         () -> new PeriodReportCommand.RequestSection(id, AUTHOR.get(data), DUE.get(data));
-    return FormFlow.of(form -> sectionPage(open(key), id, false))
-        .controls(AUTHOR, DUE)
+    return flow.controls(AUTHOR, DUE)
         .submit(
             data,
             options -> periodReportService.execute(user(), key, command.get(), options),
-            url(key),
+            url(key) + Urls.of("sections", id),
             FlashMessage.REPORT_SECTION_REQUESTED);
   }
 
-  private Response saveSection(ReportKey key, String id, FormData data) {
-    PeriodReportCommand command =
-        new PeriodReportCommand.WriteSection(
-            id, TEXT.find(data).orElse(""), numberOrZero(data.text("revision")));
-    return FormFlow.of(form -> sectionPage(open(key), id, false))
-        .refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList())
-        .submit(
-            data,
-            options -> periodReportService.execute(user(), key, command, options),
-            saved -> PageResponses.redirectTo(url(key), FlashMessage.REPORT_SAVED),
-            current -> conflict(current, id, data));
+  private SectionFlow.Saver<PeriodReportView> saver(ReportKey key, String id) {
+    return (text, revision, options) ->
+        periodReportService.execute(
+            user(),
+            key,
+            new PeriodReportCommand.WriteSection(id, text.orElse(""), revision),
+            options);
   }
 
-  private Response conflict(PeriodReportView current, String id, FormData data) {
-    String message =
-        "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
-    return FormFlow.of(form -> sectionPage(current, id, true))
-        .conflict(data, List.of(FieldError.input(TEXT.name(), message)));
+  /** Suggests whoever has been asked to write the section, or else usually does. */
+  private Response showEditor(
+      ReportKey key, PeriodReportView report, String id, @Nullable String done) {
+    Optional<PersonId> author =
+        report
+            .section(id)
+            .flatMap(PeriodReportView.Section::request)
+            .map(PeriodReportView.Request::author)
+            .or(
+                () ->
+                    periodReportService.authors(user(), key, id).stream()
+                        .filter(PeriodReportService.Author::suggested)
+                        .map(PeriodReportService.Author::person)
+                        .findFirst());
+    return editor(key, id, done)
+        .show(report, FormData.empty().with(AUTHOR.name(), author.map(PersonId::value).orElse("")));
+  }
+
+  private SectionFlow<PeriodReportView> editor(ReportKey key, String id, @Nullable String done) {
+    return new SectionFlow<>(
+        report -> PeriodEditorPage.editor(report, id),
+        report ->
+            new FormPage(
+                "periodreports/editor.vm",
+                layout(report, done),
+                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key, id))));
   }
 
   private FormPage reportPage(PeriodReportView report, @Nullable String done) {
     return new FormPage(
-        "periodreports/report.vm",
-        Page.of(report.caller(), MenuSection.BUSINESS, report.title())
-            .withBreadcrumbs(reports())
-            .withBanner(FlashMessage.textFor(done)),
-        PeriodReportPage.of(report));
+        "periodreports/report.vm", layout(report, done), PeriodReportPage.of(report));
   }
 
-  private FormPage sectionPage(PeriodReportView report, String id, boolean conflict) {
-    PeriodReportView.Section section = report.section(id).orElseThrow(NotFoundException::new);
-    List<PeriodReportService.Author> authors =
-        periodReportService.authors(
-            user(), new ReportKey(report.type().id(), report.period().id()), id);
-    return new FormPage(
-        "periodreports/section.vm",
-        subpage(report, section.heading()),
-        SectionPage.of(report, section, authors, conflict));
+  private Page layout(PeriodReportView report, @Nullable String done) {
+    return Page.of(report.caller(), MenuSection.BUSINESS, report.title())
+        .withBreadcrumbs(reports())
+        .withBanner(FlashMessage.textFor(done));
   }
 
   private Page subpage(PeriodReportView report, String title) {

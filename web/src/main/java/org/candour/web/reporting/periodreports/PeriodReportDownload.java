@@ -2,22 +2,18 @@ package org.candour.web.reporting.periodreports;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.document.pdf.GeneratedPaper;
-import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.sections.SectionedDownload;
 
-/** Downloads a report on a period. It renders no page, so it is not an MVC controller. */
+/** Downloads a report on a period. */
 @Path("p/{partnership}/reports/{register}/{period}/download")
 @RequestScoped
-public class PeriodReportDownload extends AbstractController {
+public class PeriodReportDownload extends SectionedDownload {
 
   @Inject PeriodReportService periodReportService;
 
@@ -27,23 +23,8 @@ public class PeriodReportDownload extends AbstractController {
   @PathParam("period")
   String period = "";
 
-  @GET
-  @Path("word")
-  @Heavy
-  public Response word() {
-    return DownloadResponses.word(paper());
-  }
-
-  @GET
-  @Path("pdf")
-  @Heavy
-  public Response pdf() {
-    return DownloadResponses.pdf(paper());
-  }
-
-  private GeneratedPaper paper() {
-    return periodReportService
-        .paper(user(), new ReportKey(type, period))
-        .orElseThrow(NotFoundException::new);
+  @Override
+  protected Optional<GeneratedPaper> paper() {
+    return periodReportService.paper(user(), new ReportKey(type, period));
   }
 }

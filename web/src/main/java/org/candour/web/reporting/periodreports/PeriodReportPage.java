@@ -1,14 +1,15 @@
 package org.candour.web.reporting.periodreports;
 
 import java.util.List;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportTable;
-import org.candour.application.reviews.reports.ReportText;
 import org.candour.document.chart.Chart;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Link;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
+import org.candour.web.common.sections.PassageView;
 
 /**
  * View model of an annual or highlight report.
@@ -30,7 +31,6 @@ public record PeriodReportPage(
     boolean canSend,
     boolean whole,
     List<Section> sections,
-    List<GapGroup> gaps,
     List<String> differences) {
 
   /**
@@ -40,9 +40,8 @@ public record PeriodReportPage(
   public record Section(
       String id,
       String heading,
-      String hint,
-      List<ReportText.Paragraph> paragraphs,
-      boolean missing,
+      List<PassageView> passages,
+      List<SectionGap> gaps,
       String request,
       String editHref,
       boolean canWrite,
@@ -52,8 +51,9 @@ public record PeriodReportPage(
   public record Table(
       ReportTable table, boolean figures, List<SafeHtml> chart, String sourcesHref) {}
 
-  /** What one section cannot yet evidence. */
-  public record GapGroup(Link section, boolean blocksSending, List<String> gaps) {}
+  public boolean hasGaps() {
+    return sections.stream().anyMatch(section -> !section.gaps().isEmpty());
+  }
 
   public static PeriodReportPage of(PeriodReportView report) {
     String base = Urls.of("p", report.caller().user().partnership().value());
@@ -72,18 +72,10 @@ public record PeriodReportPage(
                 + "?period="
                 + report.period().id()
             : "",
-        report
-            .reference()
-            .filter(reference -> report.whole())
-            .map(reference -> base + Urls.of("cases", reference))
-            .orElse(""),
+        matterUrl(report),
         started && report.canEdit(),
         report.whole(),
         report.sections().stream().map(section -> section(report, section)).toList(),
-        report.sections().stream()
-            .map(section -> gapGroup(report, section))
-            .filter(group -> !group.gaps().isEmpty())
-            .toList(),
         report.differences());
   }
 
@@ -91,9 +83,8 @@ public record PeriodReportPage(
     return new Section(
         section.id(),
         section.heading(),
-        section.template().hint().orElse(""),
-        ReportText.paragraphs(section.text() + section.byline().map("\n\n"::concat).orElse("")),
-        section.isMissing(),
+        PassageView.of(section.printed(true)),
+        report.gapsIn(section),
         section
             .request()
             .map(
@@ -124,14 +115,12 @@ public record PeriodReportPage(
         hasSources ? url(report) + Urls.of("tables", table.id()) : "");
   }
 
-  private static GapGroup gapGroup(PeriodReportView report, PeriodReportView.Section section) {
-    List<String> gaps =
-        report.gaps().stream()
-            .filter(gap -> gap.section().equals(section.id()))
-            .map(PeriodReportView.Gap::text)
-            .toList();
-    return new GapGroup(
-        Link.to(section.heading(), "#section-" + section.id()), section.isMissing(), gaps);
+  static String matterUrl(PeriodReportView report) {
+    return report
+        .reference()
+        .filter(reference -> report.whole())
+        .map(reference -> CaseHeader.url(report.caller(), reference))
+        .orElse("");
   }
 
   static String url(PeriodReportView report) {

@@ -15,18 +15,22 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
-import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
@@ -35,6 +39,8 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.sections.SectionEditor;
+import org.candour.web.common.sections.SectionFlow;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a review's report, and handles editing it and signing it off. */
@@ -43,20 +49,33 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ReportController extends AbstractController {
 
-  private static final Control<String> REASON = Control.text("reason");
-  private static final Control<String> TEXT = Control.text("text");
-  private static final String REVISION = "revision";
+  private static final String REASON = "reason";
+  private static final String CHAIR = "chair";
+
+  /** Followed by its sequence number, the field for the answer to a challenge. */
+  private static final String ANSWER = "challenge-";
 
   @Inject ReportService reportService;
+  @Inject CaseService caseService;
 
   @PathParam("review")
   String review = "";
 
+  /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
-  public Response report(@QueryParam("done") @Nullable String done) {
-    return find()
-        .map(report -> FormFlow.of(form -> reportPage(report, done)).show())
-        .orElseGet(this::declareFirst);
+  public Response report(
+      @QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
+    Optional<ReportView> found = find();
+    if (found.isEmpty()) {
+      return declareFirst();
+    }
+    ReportView report = found.get();
+    if (preview == null && ReportPage.stage(report) == ReportPage.Stage.EDIT) {
+      return editor(SectionEditor.firstGap(ReportEditorPage.outline(report)), done)
+          .show(report, FormData.empty());
+    }
+    return whole(report, done)
+        .show(FormData.empty().with(SendingForm.SENT.name(), LondonTime.dayOf(now())));
   }
 
   private Response declareFirst() {
@@ -78,29 +97,53 @@ public class ReportController extends AbstractController {
             ReportSummary.url(CaseHeader.url(view.caller(), view.reference()), review)));
   }
 
-  /** Submits, signs off or returns the report, according to the {@code do} field. */
+  /**
+   * Submits, signs off, returns or records sending the report, according to the {@code do} field.
+   */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
+    ReportView report = open();
     long submission = numberOrZero(data.text("submission"));
-    ReportCommand command =
-        switch (data.text("do")) {
-          case "submit" -> new ReportCommand.SubmitReport(review, data.person("chair"));
-          case "sign-off" -> new ReportCommand.SignOffReport(review, submission);
-          case "return" ->
-              new ReportCommand.ReturnReport(review, submission, REASON.find(data).orElse(""));
-          default -> throw new BadRequestException();
-        };
-    FormFlow flow = FormFlow.of(form -> reportPage(open(), null)).refusals(this::errors);
-    return flow.submit(
-        data,
-        options -> reportService.execute(user(), reference, command, options),
-        report -> PageResponses.redirectTo(url(report), confirmation(report)));
+    FormFlow flow = whole(report, null);
+    return switch (data.text("do")) {
+      case "submit" -> execute(flow, report, data, submitCommand(report, data));
+      case "sign-off" ->
+          execute(flow, report, data, new ReportCommand.SignOffReport(review, submission));
+      case "return" ->
+          execute(
+              flow,
+              report,
+              data,
+              new ReportCommand.ReturnReport(review, submission, data.text(REASON)));
+      case "sent" -> recordSending(flow, report, data);
+      default -> throw new BadRequestException();
+    };
   }
 
-  private List<FieldError> errors(List<Reason> reasons) {
-    ReportView report = open();
-    return reasons.stream().map(reason -> error(report, reason)).toList();
+  private ReportCommand submitCommand(ReportView report, FormData data) {
+    Optional<PersonId> chair = data.person(CHAIR);
+    String reason = data.text(REASON);
+    if (chair.isPresent() && (!reason.isEmpty() || !report.signers().contains(chair.get()))) {
+      return new ReportCommand.RedirectReport(review, chair.get(), reason);
+    }
+    return new ReportCommand.SubmitReport(review, chair);
+  }
+
+  private Response execute(FormFlow flow, ReportView report, FormData data, ReportCommand command) {
+    List<SectionEditor.Entry> outline = ReportEditorPage.outline(report);
+    return flow.refusals(
+            reasons ->
+                reasons.stream()
+                    .map(
+                        reason ->
+                            SectionEditor.errorAt(
+                                reason, outline, List.of(REASON, CHAIR, "challenge")))
+                    .toList())
+        .submit(
+            data,
+            options -> reportService.execute(user(), reference, command, options),
+            after -> PageResponses.redirectTo(url(after), confirmation(after)));
   }
 
   private static FlashMessage confirmation(ReportView report) {
@@ -112,13 +155,24 @@ public class ReportController extends AbstractController {
     };
   }
 
-  private static FieldError error(ReportView report, Reason reason) {
-    String field = reason.field().orElse("");
-    if (field.equals(REASON.name()) || (field.equals("chair") && report.signers().size() > 1)) {
-      return FieldError.of(reason, field);
+  private Response recordSending(FormFlow flow, ReportView report, FormData data) {
+    Optional<ReportSending> sending = ReportSending.of(report);
+    if (sending.isEmpty()) {
+      String message = "This report has already been recorded as sent, or is no longer signed off";
+      return flow.conflict(data, List.of(FieldError.input("", message)));
     }
-    return FieldError.of(
-        reason, report.section(field).map(section -> "section-" + section.id()).orElse(""));
+    SendingForm form = new SendingForm(sending.get());
+    return form.checking(flow)
+        .submit(
+            data,
+            options ->
+                caseService.execute(
+                    user(),
+                    reference,
+                    form.command(data),
+                    sending.get().options(options, SendingForm.SENT.get(data), now())),
+            url(report),
+            FlashMessage.RECORDED);
   }
 
   @GET
@@ -129,55 +183,74 @@ public class ReportController extends AbstractController {
       return declareFirst();
     }
     ReportView report = found.get();
-    ReportSection section = section(report, id);
-    if (!report.canEdit()) {
-      return PageResponses.redirectTo(url(report));
-    }
-    FormData initial =
-        FormData.empty()
-            .with(TEXT.name(), section.text())
-            .with(REVISION, Long.toString(section.revision()));
-    return FormFlow.of(form -> sectionPage(report, id, false, done)).show(initial);
+    require(report.section(id).isPresent());
+    return report.canEdit()
+        ? editor(id, done).show(report, FormData.empty())
+        : PageResponses.redirectTo(url(report));
   }
 
+  /** Saves a section, and then does what the button says. */
   @POST
   @Path("sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(@PathParam("section") String id, FormData data) {
-    Optional<String> text =
-        data.is("do", "redraft") ? Optional.empty() : Optional.of(TEXT.find(data).orElse(""));
-    ReportCommand command =
-        new ReportCommand.SaveReportSection(review, id, text, numberOrZero(data.text(REVISION)));
-    return FormFlow.of(form -> sectionPage(open(), id, false, null))
-        .refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList())
+    ReportView report = open();
+    require(report.section(id).isPresent());
+    SectionFlow<ReportView> editor = editor(id, null);
+    SectionFlow.Saver<ReportView> saver =
+        (text, revision, options) ->
+            reportService.execute(
+                user(),
+                reference,
+                new ReportCommand.SaveReportSection(review, id, text, revision),
+                options);
+    if (!data.text("answer").isEmpty()) {
+      return editor.submit(
+          report,
+          data,
+          saver,
+          (saved, form) -> answerChallenge(editor.form(saved), saved, id, form));
+    }
+    List<FieldError> unsent = unsentAnswers(data);
+    if (!unsent.isEmpty()) {
+      return editor.submit(
+          report, data, saver, (saved, form) -> editor.form(saved).reject(form, unsent));
+    }
+    if (data.is("do", "submit")) {
+      return editor.submit(
+          report,
+          data,
+          saver,
+          (saved, form) -> execute(editor.form(saved), saved, form, submitCommand(saved, form)));
+    }
+    return editor.submit(report, data, saver);
+  }
+
+  /** An answer cannot be changed once it is sent, so no other button sends or discards it. */
+  private static List<FieldError> unsentAnswers(FormData data) {
+    return data.after(ANSWER).stream()
+        .map(ANSWER::concat)
+        .filter(field -> !data.text(field).isEmpty())
+        .map(field -> FieldError.input(field, "Send your answer to the challenge, or delete it"))
+        .toList();
+  }
+
+  private Response answerChallenge(FormFlow flow, ReportView report, String id, FormData data) {
+    long challenge = numberOrZero(data.text("answer"));
+    Control<String> answer =
+        Control.narrative(ANSWER + challenge, "Your answer").required("Enter your answer");
+    return flow.controls(answer)
+        .refusalAt("text", answer.name())
         .submit(
             data,
-            options -> reportService.execute(user(), reference, command, options),
-            report -> afterSave(report, id, data.is("do", "next")),
-            current -> conflict(current, id, data));
-  }
-
-  /** Shows both versions. The form takes the latest revision, so that saving again succeeds. */
-  private static Response conflict(ReportView current, String id, FormData data) {
-    ReportSection saved = section(current, id);
-    String message =
-        ReportSectionPage.editor(saved)
-            + " saved this section while you were editing it. Add anything you want"
-            + " to keep from their version to yours, then save again.";
-    return FormFlow.of(form -> sectionPage(current, id, true, null))
-        .conflict(
-            data.with(REVISION, Long.toString(saved.revision())),
-            List.of(FieldError.input(TEXT.name(), message)));
-  }
-
-  private Response afterSave(ReportView report, String id, boolean toNext) {
-    int number = report.section(id).orElseThrow().number();
-    String next =
-        toNext && number < report.sections().size()
-            ? Urls.of("sections", report.sections().get(number).id())
-            : "";
-    return PageResponses.redirectTo(url(report) + next, FlashMessage.REPORT_SAVED);
+            options ->
+                caseService.execute(
+                    user(),
+                    reference,
+                    new ScrutinyCommand.AnswerChallenge(challenge, answer.get(data)),
+                    options),
+            url(report) + Urls.of("sections", id),
+            FlashMessage.RECORDED);
   }
 
   private String url(ReportView report) {
@@ -193,25 +266,22 @@ public class ReportController extends AbstractController {
     return find().orElseThrow(NotFoundException::new);
   }
 
-  private static ReportSection section(ReportView report, String id) {
-    return report.section(id).orElseThrow(NotFoundException::new);
+  private static FormFlow whole(ReportView report, @Nullable String done) {
+    return FormFlow.of(
+        form ->
+            new FormPage("reports/report.vm", layout(report, done), ReportPage.of(report, form)));
   }
 
-  private static FormPage reportPage(ReportView report, @Nullable String done) {
-    return new FormPage(
-        "reports/report.vm",
-        CaseHeader.subpage(report.caseView(), report.template().name())
-            .withBanner(FlashMessage.textFor(done)),
-        ReportPage.of(report));
+  private static SectionFlow<ReportView> editor(String id, @Nullable String done) {
+    return new SectionFlow<>(
+        report -> ReportEditorPage.editor(report, id),
+        report ->
+            new FormPage(
+                "reports/editor.vm", layout(report, done), ReportEditorPage.of(report, id)));
   }
 
-  private static FormPage sectionPage(
-      ReportView report, String id, boolean conflict, @Nullable String done) {
-    ReportSection section = section(report, id);
-    return new FormPage(
-        "reports/section.vm",
-        CaseHeader.subpage(report.caseView(), section.heading())
-            .withBanner(FlashMessage.textFor(done)),
-        ReportSectionPage.of(report, section, conflict));
+  private static Page layout(ReportView report, @Nullable String done) {
+    return CaseHeader.subpage(report.caseView(), report.template().name())
+        .withBanner(FlashMessage.textFor(done));
   }
 }

@@ -2,48 +2,43 @@ package org.candour.web.reviews.reports;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
-import org.candour.application.reviews.reports.ReportSection;
-import org.candour.application.reviews.reports.ReportText;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.document.pdf.Passage;
-import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Link;
-import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormView;
+import org.candour.web.common.sections.PassageView;
 
 /**
- * View model of a review's report, with the next thing to do about it.
+ * View model of a review's whole report, for reading, signing and sending it.
  *
- * @param stage selects the panel above the report: one of the {@link Stage} names
- * @param status a sentence on where the report is
- * @param missing links to the required sections that are still empty
+ * @param stage selects the panel beside the report: one of the {@link Stage} names
+ * @param sending the form that records sending it, while that is outstanding
+ * @param actionsHref where its recommendations become actions; empty if there is nothing to do
  * @param letterheadHref the URL for setting the letterhead; empty if the user cannot
  */
 public record ReportPage(
     CaseHeader head,
     ReportSummary summary,
     String stage,
-    String status,
-    String requestedChanges,
+    SignOffPanel signOff,
     boolean outdated,
-    boolean signOffLapsed,
-    List<Link> missing,
-    Signers signers,
-    Sending sending,
+    boolean challenged,
     long submission,
+    String dueDate,
+    List<SendingForm.View> sending,
     List<Section> sections,
+    String actionsHref,
     String letterheadHref) {
 
   /** What the page offers. */
   enum Stage {
-    /** The decision is outstanding, so the report can only be drafted. */
-    UNDECIDED,
-    /** The user edits the report and sends it for sign-off. */
+    /** The user is writing it, and this is its preview. */
     EDIT,
     /** The user is the chair who has to sign it off. */
     SIGN,
@@ -53,150 +48,59 @@ public record ReportPage(
   }
 
   /**
-   * Who can sign the report off.
-   *
-   * @param people those it can be sent to; empty if the user cannot send it now
-   * @param onlySelf whether the user is the only one
-   * @param chairUnavailable whether the person it was sent to no longer can
-   */
-  public record Signers(List<Option> people, boolean onlySelf, boolean chairUnavailable) {}
-
-  /**
-   * When and where the report is to be sent.
-   *
-   * @param steps the step that records sending it, while that is outstanding
-   */
-  public record Sending(String dueDate, String address, List<Link> steps) {}
-
-  /**
    * One section.
    *
    * @param href the URL for editing it; empty if the user cannot
-   * @param source where the text comes from
    */
   public record Section(
-      String id,
-      String heading,
-      String href,
-      String source,
-      boolean missing,
-      boolean empty,
-      List<Passage.Table> leadingTables,
-      List<SafeHtml> genogram,
-      List<ReportText.Paragraph> paragraphs,
-      List<Passage.Table> trailingTables,
-      String editLabel) {}
+      String id, String heading, String href, List<PassageView> passages, List<SectionGap> gaps) {}
 
-  static ReportPage of(ReportView report) {
+  public static ReportPage of(ReportView report, FormView form) {
     CaseView view = report.caseView();
     ReportSummary summary = ReportSummary.of(view, report.review()).orElseThrow();
-
     return new ReportPage(
-        CaseHeader.of(view, "/documents"),
+        CaseHeader.of(view, "/report"),
         summary,
         stage(report).name(),
-        status(report),
-        report.requestedChanges().orElse(""),
+        SignOffPanel.of(report),
         report.outdated(),
-        report.status().signOffLapsed(),
-        report.missingSections().stream()
-            .map(section -> Link.to(section.heading(), editUrl(summary, section)))
-            .toList(),
-        signers(report),
-        sending(report),
+        report.isChallenged(),
         report.submission().orElse(0L),
-        report.sections().stream().map(section -> section(report, summary, section)).toList(),
+        dueDate(report),
+        ReportSending.of(report).map(sending -> SendingForm.view(sending, form)).stream().toList(),
+        report.sections().stream()
+            .map(
+                section ->
+                    new Section(
+                        section.id(),
+                        section.heading(),
+                        report.canEdit() ? summary.href() + Urls.of("sections", section.id()) : "",
+                        PassageView.of(section.printed()),
+                        section.gaps()))
+            .toList(),
+        ActionView.canManagePlan(view) && !report.recommendationsWithoutActions().isEmpty()
+            ? summary.href() + "/actions"
+            : "",
         view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");
   }
 
-  private static Signers signers(ReportView report) {
-    List<Option> people =
-        report.signers().stream()
-            .map(person -> new Option(person.value(), report.nameOf(person)))
-            .toList();
-    return new Signers(
-        report.canSubmit() ? people : List.of(),
-        report.signers().equals(List.of(report.reader())),
-        report
-            .status()
-            .awaitedChair()
-            .filter(chair -> !report.signers().contains(chair))
-            .isPresent());
+  public boolean hasGaps() {
+    return challenged || sections.stream().anyMatch(section -> !section.gaps().isEmpty());
   }
 
-  private static Sending sending(ReportView report) {
-    return new Sending(
-        ReportTask.dueDate(report.review(), report.template()).map(LondonTime::format).orElse(""),
-        report.template().address().orElse(""),
-        sendingSteps(report));
+  static String dueDate(ReportView report) {
+    return ReportTask.dueDate(report.review(), report.template())
+        .map(LondonTime::format)
+        .orElse("");
   }
 
-  private static Stage stage(ReportView report) {
+  static Stage stage(ReportView report) {
     if (report.state() == ReportStatus.State.SIGNED_OFF) {
       return Stage.SIGNED;
-    }
-    if (!report.decided()) {
-      return Stage.UNDECIDED;
     }
     if (report.canSignOff()) {
       return Stage.SIGN;
     }
     return report.canEdit() && report.status().awaitedChair().isEmpty() ? Stage.EDIT : Stage.WAIT;
-  }
-
-  private static String status(ReportView report) {
-    if (report.signOff().isPresent()) {
-      ReportView.Act signOff = report.signOff().get();
-      return "Signed off by " + signOff.name() + " on " + day(signOff) + ".";
-    }
-    if (report.returned().isPresent()) {
-      ReportView.Act returned = report.returned().get();
-      return returned.name() + " asked for changes on " + day(returned) + ".";
-    }
-    return report
-        .status()
-        .awaitedChair()
-        .map(chair -> "Sent to " + report.nameOf(chair) + " for sign-off.")
-        .orElse("The business unit has not sent this draft for sign-off yet.");
-  }
-
-  private static String day(ReportView.Act act) {
-    return LondonTime.format(LondonTime.dayOf(act.at()));
-  }
-
-  private static List<Link> sendingSteps(ReportView report) {
-    CaseView view = report.caseView();
-    String review = report.review().review();
-    String steps = CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review);
-    return report.template().sentAt().stream()
-        .flatMap(id -> report.review().step(id).stream())
-        .filter(step -> step.state() == StepStatus.State.OPEN)
-        .map(step -> step.step().id())
-        .filter(report::canRecordSending)
-        .map(id -> Link.to("Record that the report was sent", steps + Urls.of(id, "do")))
-        .toList();
-  }
-
-  static String editUrl(ReportSummary summary, ReportSection section) {
-    return summary.href() + Urls.of("sections", section.id());
-  }
-
-  private static Section section(ReportView report, ReportSummary summary, ReportSection section) {
-    String add = section.isEmpty() ? "Write this section" : "Add text";
-    return new Section(
-        section.id(),
-        section.heading(),
-        report.canEdit() ? editUrl(summary, section) : "",
-        section
-            .edit()
-            .map(act -> "Edited by " + act.name() + ", " + day(act))
-            .orElse(section.isEmpty() ? "" : "From the case record"),
-        section.isMissing(),
-        section.isEmpty(),
-        section.leadingTables(),
-        section.genogram().map(drawing -> new SafeHtml(drawing.toSvg())).stream().toList(),
-        ReportText.paragraphs(section.text()),
-        section.trailingTables(),
-        section.text().isEmpty() ? add : "Edit");
   }
 }

@@ -55,6 +55,12 @@ public record ReportSummary(
     return caseUrl + Urls.of("reviews", review, "report");
   }
 
+  private static boolean isUnsent(ReviewStatus review, ReportTemplate template) {
+    return template.sentAt().stream()
+        .flatMap(id -> review.step(id).stream())
+        .anyMatch(step -> step.state() == StepStatus.State.OPEN);
+  }
+
   private static String describe(ReportStatus.State state, String recipient) {
     return "The report for the "
         + recipient
@@ -75,8 +81,12 @@ public record ReportSummary(
     ReportStatus status = ReportStatus.of(review.review(), view.history());
     boolean signs = status.awaitedChair().equals(Optional.of(view.caller().user().person()));
     boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
+    String reading =
+        signedOff && isUnsent(review, template) && view.caller().canActForOthers()
+            ? "Send the report"
+            : "Read the report";
     String editing =
-        ReportView.awaitsEditingBy(view.caller(), status) ? "Edit the report" : "Read the report";
+        ReportView.awaitsEditingBy(view.caller(), status) ? "Edit the report" : reading;
     boolean notNeeded =
         status.state() == ReportStatus.State.DRAFT
             && template.sentAt().stream()

@@ -13,8 +13,6 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormFrame;
 import org.candour.web.reviews.documents.DocumentPage;
-import org.candour.web.reviews.reports.ReportPage;
-import org.candour.web.reviews.reports.ReportSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -58,33 +56,6 @@ class ReviewFormTemplatesTest {
             ">Accepted<",
             ">Not accepted<",
             "name=\"reply-7\"");
-  }
-
-  @Test
-  void a_report_can_be_sent_to_one_of_several_chairs_and_signed_off() {
-    assertThat(report("EDIT")).contains("id=\"chair-2\"", "Send for sign-off");
-    assertThat(report("SIGN")).contains("name=\"submission\" value=\"4\"", "name=\"reason\"");
-  }
-
-  private static String report(String stage) {
-    ReportSummary summary =
-        new ReportSummary("Report", "panel", "/report", "Draft", "grey", "", "", false, List.of());
-    return render(
-        "reports/report.vm",
-        new ReportPage(
-            CaseHeader.of(CASE, "/documents"),
-            summary,
-            stage,
-            "",
-            "",
-            false,
-            false,
-            List.of(),
-            new ReportPage.Signers(OPTIONS, false, false),
-            new ReportPage.Sending("", "", List.of()),
-            4,
-            List.of(),
-            ""));
   }
 
   @Test

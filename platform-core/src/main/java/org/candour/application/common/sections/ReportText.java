@@ -1,7 +1,8 @@
-package org.candour.application.reviews.reports;
+package org.candour.application.common.sections;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.candour.document.pdf.Passage;
 import org.candour.domain.form.TextInput;
 
 /**
@@ -15,7 +16,12 @@ public final class ReportText {
   private ReportText() {}
 
   /** A paragraph. Its subheading is empty if it has none. */
-  public record Paragraph(String subheading, String body) {}
+  public record Paragraph(String subheading, String body) {
+
+    public Passage toPassage() {
+      return subheading.isEmpty() ? new Passage.Words(body) : new Passage.Answer(subheading, body);
+    }
+  }
 
   public static List<Paragraph> paragraphs(String text) {
     return BLANK_LINE
@@ -34,7 +40,12 @@ public final class ReportText {
         : new Paragraph("", text);
   }
 
-  static boolean isSubheading(String line) {
+  /** Returns a label as a line that is read as a subheading. */
+  public static String subheading(String label) {
+    return isSubheading(label) ? label : label + ":";
+  }
+
+  private static boolean isSubheading(String line) {
     return line.length() <= MAX_SUBHEADING_LENGTH && (line.endsWith("?") || line.endsWith(":"));
   }
 

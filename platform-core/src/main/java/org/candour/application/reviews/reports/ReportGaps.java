@@ -1,0 +1,47 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.reports.ReportContent;
+
+/** Finds what each section of a review's report lacks, for its writer and its signer. */
+record ReportGaps(ReportContent content, FamilyMember subject) {
+
+  List<SectionGap> of(ReportTemplate.Section section, String text) {
+    List<SectionGap> gaps = new ArrayList<>();
+    if (content.isEmpty(section)) {
+      gaps.add(new SectionGap("Not written", !section.optional()));
+    } else if (!section.covers().isEmpty() && !content.isWritten(section)) {
+      gaps.add(SectionGap.advice("Not written: it only repeats the record"));
+    }
+    if (section.shows().contains(ReportTemplate.Listing.FAMILY)) {
+      unrecordedDetails().ifPresent(gaps::add);
+    }
+    if (content.actions().isEmpty() && !Recommendations.in(section.name(), text).isEmpty()) {
+      gaps.add(SectionGap.advice("Recommendations have no actions"));
+    }
+    return gaps;
+  }
+
+  private Optional<SectionGap> unrecordedDetails() {
+    Map<String, Optional<?>> details = new LinkedHashMap<>();
+    details.put("date of birth", subject.born());
+    details.put("sex", subject.sex());
+    details.put("ethnicity", subject.ethnicity());
+    details.put("disability", subject.disability());
+    details.values().removeIf(Optional::isPresent);
+    return details.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            SectionGap.advice(
+                Sentence.capitalise(Sentence.and(List.copyOf(details.keySet())))
+                    + " not recorded"));
+  }
+}

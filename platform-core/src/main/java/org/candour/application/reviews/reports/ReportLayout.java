@@ -1,0 +1,22 @@
+package org.candour.application.reviews.reports;
+
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+
+/** How a report is drafted from the record. A submitted report keeps the layout that it had. */
+enum ReportLayout {
+  /** Each answer under its question, and only the answers that the framework names. */
+  QUESTIONS,
+  /** Answers grouped by subject, with involvement, key events and parallel proceedings. */
+  NARRATIVE;
+
+  /** The number that submissions store for {@link #NARRATIVE}. */
+  static final int CURRENT = 2;
+
+  static ReportLayout of(JournalEntry submission) {
+    return submission.event() instanceof ReportEvent.ReportSubmitted submitted
+            && submitted.layout().isEmpty()
+        ? QUESTIONS
+        : NARRATIVE;
+  }
+}

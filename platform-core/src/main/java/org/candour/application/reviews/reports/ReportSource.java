@@ -1,0 +1,82 @@
+package org.candour.application.reviews.reports;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.common.sections.ReportText;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.reports.ReviewAnswer;
+
+/**
+ * A passage of the record that the writer of a report can quote.
+ *
+ * @param id identifies it until the record changes
+ * @param from the agency or step that gave it
+ * @param about its question, or the date of an event
+ * @param quotation the passage with its source, as it is added to a section
+ * @param sections the ids of the sections that are drafted from it
+ */
+public record ReportSource(
+    String id,
+    String from,
+    String about,
+    String text,
+    String quotation,
+    boolean keyEvent,
+    List<String> sections) {
+
+  /** Returns the narrative answers, then the key events, that the record's reader may see. */
+  static List<ReportSource> in(ReviewRecord record, ReportTemplate template) {
+    return Stream.concat(
+            record
+                .answers()
+                .quotable(template)
+                .filter(
+                    answer ->
+                        answer.isNarrative() && !(answer.value().open() instanceof Value.Erased))
+                .map(answer -> of(answer, template)),
+            record.keyEvents(template).stream().map(ReportSource::of))
+        .distinct()
+        .toList();
+  }
+
+  private static ReportSource of(ReviewAnswer answer, ReportTemplate template) {
+    String question = answer.field().id();
+    return new ReportSource(
+        answer.sequence() + "-" + question,
+        answer.source(),
+        answer.field().label(),
+        answer.text(),
+        quote(answer.text(), answer.source()),
+        false,
+        template.sections().stream()
+            .filter(section -> section.answers().contains(question))
+            .map(ReportTemplate.Section::id)
+            .toList());
+  }
+
+  private static ReportSource of(ChronologyEvent event) {
+    String day = event.text(Chronology.DAY);
+    String text = ReportText.normalise(event.text(Chronology.EVENT));
+    String quotation = quote(text, event.agencyName() + ", " + day);
+    return new ReportSource(
+        "event-" + Integer.toHexString(quotation.hashCode()),
+        event.agencyName(),
+        day,
+        text,
+        quotation,
+        true,
+        List.of());
+  }
+
+  private static String quote(String text, String source) {
+    return "“" + text + "” (" + source + ")";
+  }
+
+  /** Whether it is offered beside a section, rather than among the rest of the record. */
+  public boolean suits(String section) {
+    return keyEvent || sections.contains(section);
+  }
+}

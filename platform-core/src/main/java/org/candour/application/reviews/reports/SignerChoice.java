@@ -1,0 +1,44 @@
+package org.candour.application.reviews.reports;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.access.ReportSigners;
+import org.candour.engine.assessment.LazyList;
+
+/**
+ * Who can sign a report off.
+ *
+ * @param usual those to whom it can be sent without a reason
+ * @param standIns those to whom it can be redirected
+ * @param absences the cover that is in force today, for each usual signer who is away
+ */
+public record SignerChoice(
+    List<PersonId> usual, List<PersonId> standIns, Map<PersonId, CoverPeriod> absences) {
+
+  public SignerChoice {
+    usual = List.copyOf(usual);
+    standIns = LazyList.orCopy(standIns);
+    absences = Map.copyOf(absences);
+  }
+
+  static SignerChoice of(ReportSigners signers, RequestContext request) {
+    List<PersonId> usual = signers.all();
+    Map<PersonId, CoverPeriod> absences = new HashMap<>();
+    for (PersonId person : usual) {
+      request
+          .data()
+          .cover(person, LondonTime.dayOf(request.now()))
+          .ifPresent(cover -> absences.put(person, cover));
+    }
+    return new SignerChoice(
+        usual,
+        new LazyList<>(
+            () -> signers.standIns().stream().filter(person -> !usual.contains(person)).toList()),
+        absences);
+  }
+}

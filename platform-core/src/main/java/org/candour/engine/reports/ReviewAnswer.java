@@ -1,0 +1,39 @@
+package org.candour.engine.reports;
+
+import java.util.stream.Collectors;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+
+/**
+ * An answer to one of the framework's questions.
+ *
+ * @param source the agency that gave it, or else the step; empty for a fact of the case
+ * @param sequence the entry that holds it; 0 for a fact of the case
+ */
+public record ReviewAnswer(Field field, Value value, Origin origin, String source, long sequence) {
+
+  /** Where an answer was given. */
+  public enum Origin {
+    FACT,
+    REFERRAL,
+    AGENCY,
+    DECISION,
+    OTHER_STEP
+  }
+
+  /** Returns the answer as text, with a line for each member of a group. */
+  public String text() {
+    return field.kind() == FieldKind.GROUP && value.open() instanceof Value.Rows group
+        ? group.rows().stream().map(field::displayText).collect(Collectors.joining("\n"))
+        : field.displayText(value).replace("\r\n", "\n").strip();
+  }
+
+  public boolean isNarrative() {
+    return field.kind() == FieldKind.NARRATIVE || field.kind() == FieldKind.GROUP;
+  }
+
+  public boolean fromAgency() {
+    return origin == Origin.AGENCY;
+  }
+}

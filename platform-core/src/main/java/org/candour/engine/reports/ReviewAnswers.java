@@ -1,0 +1,126 @@
+package org.candour.engine.reports;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/** The answers that a journal holds for one review, with corrections applied. */
+public record ReviewAnswers(
+    Framework framework, Facts facts, ReviewStatus review, Journal journal) {
+
+  /**
+   * Returns every answer that the review's report may quote: the referral's, then each step's up to
+   * the decision. Drafted text, key events and the editor's sources all come from here.
+   */
+  public Stream<ReviewAnswer> quotable(ReportTemplate template) {
+    return Stream.concat(
+        ofReferral(),
+        review.steps().stream()
+            .filter(step -> template.drawsOn(review.type(), step.step().id()))
+            .flatMap(this::of));
+  }
+
+  /** Returns the value of a fact, or else every quotable answer to a question. */
+  public Stream<ReviewAnswer> to(String id, ReportTemplate template) {
+    Field fact = framework.facts().get(id);
+    return fact == null
+        ? quotable(template).filter(answer -> answer.field().id().equals(id))
+        : Stream.ofNullable(facts.values().get(id))
+            .map(value -> new ReviewAnswer(fact, value, ReviewAnswer.Origin.FACT, "", 0));
+  }
+
+  /** Returns the answers that a section is drafted from. */
+  public List<ReviewAnswer> in(ReportTemplate.Section section, ReportTemplate template) {
+    return section.answers().stream().flatMap(id -> to(id, template)).toList();
+  }
+
+  /** Returns the answers to a step's own questions, which leaves out any reason for a departure. */
+  public Stream<ReviewAnswer> of(StepStatus status) {
+    Step step = status.step();
+    if (step.owner() instanceof Owner.ByAgency) {
+      return status.byAgency().keySet().stream()
+          .sorted(Comparator.comparing(this::agencyName))
+          .flatMap(
+              agency ->
+                  returnOf(step, agency).stream()
+                      .flatMap(
+                          sent ->
+                              answers(
+                                  step.questions(),
+                                  sent,
+                                  ReviewAnswer.Origin.AGENCY,
+                                  agencyName(agency))));
+    }
+    ReviewAnswer.Origin origin =
+        step instanceof Step.Obligation
+            ? ReviewAnswer.Origin.OTHER_STEP
+            : ReviewAnswer.Origin.DECISION;
+    return completion(status).stream()
+        .flatMap(entry -> answers(step.questions(), entry, origin, step.name()));
+  }
+
+  /** Returns the entry that completed a step. */
+  public Optional<KnownEntry> completion(StepStatus step) {
+    return step.sequence().flatMap(journal::find).filter(KnownEntry::isActive);
+  }
+
+  private Stream<ReviewAnswer> ofReferral() {
+    return journal
+        .active()
+        .filter(
+            entry ->
+                entry.event() instanceof ReviewEvent.ReviewOpened opened
+                    && opened.review().equals(review.review()))
+        .flatMap(
+            entry ->
+                answers(
+                    review.type().referral().questions(),
+                    entry,
+                    ReviewAnswer.Origin.REFERRAL,
+                    "Referral"));
+  }
+
+  private static Stream<ReviewAnswer> answers(
+      List<PathwayQuestion> questions,
+      KnownEntry entry,
+      ReviewAnswer.Origin origin,
+      String source) {
+    return questions.stream()
+        .map(PathwayQuestion::field)
+        .flatMap(
+            field ->
+                Stream.ofNullable(entry.event().answers().get(field.id()))
+                    .map(value -> new ReviewAnswer(field, value, origin, source, entry.sequence())))
+        .filter(answer -> !answer.text().isEmpty());
+  }
+
+  private Optional<KnownEntry> returnOf(Step step, String agency) {
+    return journal
+        .active()
+        .filter(
+            entry ->
+                entry.event() instanceof ProgressEvent.StepDone done
+                    && done.review().equals(review.review())
+                    && done.step().equals(step.id())
+                    && done.agency().equals(Optional.of(agency)))
+        .reduce((earlier, later) -> later);
+  }
+
+  private String agencyName(String agency) {
+    return framework.register().agencyName(agency);
+  }
+}

@@ -1,0 +1,125 @@
+package org.candour.web.common.sections;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.domain.rule.Reason;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+
+/**
+ * View model of the section editor: an outline, one section and the sources that it can quote.
+ *
+ * @param destinations other pages that a button leads to after saving, by the button's value
+ */
+public record SectionEditor(
+    String reportUrl,
+    List<Entry> outline,
+    Open section,
+    List<Source> sources,
+    Map<String, String> destinations) {
+
+  private static final String SECTION = "section-";
+
+  /** A line of the outline. */
+  public record Entry(String id, String heading, List<SectionGap> gaps) {}
+
+  /**
+   * The section that is open.
+   *
+   * @param savedBy who last saved it, and when; empty if no one has
+   * @param passages what is shown of it besides the text box
+   */
+  public record Open(
+      String id,
+      String heading,
+      String hint,
+      String text,
+      long revision,
+      String savedBy,
+      boolean writable,
+      List<PassageView> passages) {}
+
+  /**
+   * A passage that can be quoted.
+   *
+   * @param suggested whether it is shown at once, rather than with the rest of the record
+   */
+  public record Source(
+      String id, String from, String about, String text, String quotation, boolean suggested) {}
+
+  /** Returns the id of the section to open first: one that stops sending, or else has a gap. */
+  public static String firstGap(List<Entry> outline) {
+    return outline.stream()
+        .filter(entry -> entry.gaps().stream().anyMatch(SectionGap::blocking))
+        .findFirst()
+        .or(() -> outline.stream().filter(entry -> !entry.gaps().isEmpty()).findFirst())
+        .orElse(outline.get(0))
+        .id();
+  }
+
+  /** Returns the URL of the editor with this section open, which its form posts to. */
+  public String url() {
+    return url(section.id());
+  }
+
+  private String url(String id) {
+    return reportUrl + Urls.of("sections", id);
+  }
+
+  public List<Source> suggestedSources() {
+    return sources.stream().filter(Source::suggested).toList();
+  }
+
+  public List<Source> otherSources() {
+    return sources.stream().filter(source -> !source.suggested()).toList();
+  }
+
+  public boolean isQuoted(Source source) {
+    return section.text().contains(source.quotation());
+  }
+
+  public boolean hasGaps() {
+    return outline.stream().anyMatch(entry -> !entry.gaps().isEmpty());
+  }
+
+  public boolean hasOtherGap() {
+    return nextGap().isPresent();
+  }
+
+  /** Looks after the open section, and then from the start. */
+  private Optional<Entry> nextGap() {
+    int open = outline.stream().map(Entry::id).toList().indexOf(section.id());
+    return IntStream.range(1, outline.size())
+        .mapToObj(step -> outline.get((open + step) % outline.size()))
+        .filter(entry -> !entry.gaps().isEmpty())
+        .findFirst();
+  }
+
+  /** Returns where a button leads. Any that is not recognised stays on this section. */
+  String destination(String button) {
+    return switch (button) {
+      case "preview" -> reportUrl + "?preview=true";
+      case "gap" -> nextGap().map(entry -> url(entry.id())).orElse(url());
+      default ->
+          outline.stream()
+              .filter(entry -> button.equals(SECTION + entry.id()))
+              .map(entry -> url(entry.id()))
+              .findFirst()
+              .orElse(destinations.getOrDefault(button, url()));
+    };
+  }
+
+  /** Places a refusal at the section that it names, or else at the control. */
+  public static FieldError errorAt(Reason reason, List<Entry> outline, List<String> controls) {
+    String field = reason.field().orElse("");
+    if (controls.contains(field)) {
+      return FieldError.of(reason, field);
+    }
+    return FieldError.of(
+        reason,
+        outline.stream().anyMatch(entry -> entry.id().equals(field)) ? SECTION + field : "");
+  }
+}

@@ -1,0 +1,132 @@
+package org.candour.web.common.sections;
+
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.sections.ReportText;
+import org.candour.domain.journal.HashChain;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.QuestionControls;
+
+/**
+ * The section editor's form. Every button first saves the text, if the user has changed it, so that
+ * moving around a report loses nothing and changes nothing else.
+ *
+ * @param <T> the service's view of the report
+ */
+public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, FormPage> pages) {
+
+  private static final String TEXT = "text";
+  private static final String REVISION = "revision";
+
+  /** A hash of the text that the form was opened with. */
+  private static final String SHOWN = "shown";
+
+  /** Saves a section, or drafts it from the record again if there is no text. */
+  @FunctionalInterface
+  public interface Saver<T> {
+    Outcome<T> save(Optional<String> text, long revision, CommandOptions options);
+  }
+
+  /** Returns the editor's form, for a command that follows the save. */
+  public FormFlow form(T report) {
+    return FormFlow.of(form -> pages.apply(report));
+  }
+
+  public Response show(T report, FormData defaults) {
+    return form(report).show(withSaved(report, defaults));
+  }
+
+  /** Saves the section, and goes where the button leads. */
+  public Response submit(T report, FormData data, Saver<T> saver) {
+    SectionEditor editor = editors.apply(report);
+    if (data.text("quote").isEmpty()) {
+      return submit(report, data, saver, (saved, current) -> redirect(saved, data));
+    }
+    return editor.sources().stream()
+        .filter(source -> data.is("quote", source.id()))
+        .findFirst()
+        .map(source -> data.with(TEXT, (data.text(TEXT) + "\n\n" + source.quotation()).strip()))
+        .map(
+            quoted ->
+                submit(
+                    report,
+                    quoted,
+                    saver,
+                    (saved, current) -> PageResponses.redirectTo(editor.url())))
+        .orElseGet(
+            () ->
+                form(report)
+                    .reject(
+                        data,
+                        List.of(
+                            FieldError.input(
+                                "", "That passage is no longer in the record. Select another"))));
+  }
+
+  /**
+   * Saves the section, and continues with the report and the form as they then are. An author who
+   * was asked for a section can confirm its text without changing it.
+   */
+  public Response submit(
+      T report, FormData data, Saver<T> saver, BiFunction<T, FormData, Response> next) {
+    boolean redraft = data.is("do", "redraft");
+    if (!redraft && !isEdited(data) && !data.is("do", "confirm")) {
+      return next.apply(report, withSaved(report, data));
+    }
+    Optional<String> text = redraft ? Optional.empty() : Optional.of(data.text(TEXT));
+    long revision = QuestionControls.numberOrZero(data.text(REVISION));
+    return form(report)
+        .refusals(reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT)).toList())
+        .submit(
+            data,
+            // The revision makes a repeated save harmless, and the key is for the next command.
+            options -> saver.save(text, revision, options.withKey(Optional.empty())),
+            saved -> next.apply(saved, withSaved(saved, data)),
+            current -> conflict(current, data));
+  }
+
+  private Response redirect(T report, FormData data) {
+    String destination = editors.apply(report).destination(data.text("go"));
+    return isEdited(data) || !data.text("do").isEmpty()
+        ? PageResponses.redirectTo(destination, FlashMessage.REPORT_SAVED)
+        : PageResponses.redirectTo(destination);
+  }
+
+  /** Shows both versions. The form takes the latest revision, so that saving again succeeds. */
+  private Response conflict(T current, FormData data) {
+    String message =
+        "A colleague saved this section while you were editing it. Add anything you want to keep from their version to yours, then save again.";
+    return form(current)
+        .conflict(
+            withSaved(current, data).with(TEXT, data.text(TEXT)).with("conflict", "yes"),
+            List.of(FieldError.input(TEXT, message)));
+  }
+
+  private FormData withSaved(T report, FormData data) {
+    SectionEditor.Open section = editors.apply(report).section();
+    FormData saved =
+        data.with(TEXT, section.text()).with(REVISION, Long.toString(section.revision()));
+    return saved.with(SHOWN, hash(saved));
+  }
+
+  private static boolean isEdited(FormData data) {
+    return data.fields().containsKey(TEXT) && !data.is(SHOWN, hash(data));
+  }
+
+  private static String hash(FormData data) {
+    byte[] text = ReportText.normalise(data.text(TEXT)).getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().formatHex(HashChain.commitment(new byte[0], text));
+  }
+}

@@ -1,0 +1,65 @@
+package org.candour.web.reporting.periodreports;
+
+import jakarta.ws.rs.NotFoundException;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.reporting.periodreports.PeriodReportService;
+import org.candour.application.reporting.periodreports.PeriodReportView;
+import org.candour.domain.form.Option;
+import org.candour.web.common.sections.PassageView;
+import org.candour.web.common.sections.SectionEditor;
+
+/**
+ * View model of the section editor for an annual or highlight report.
+ *
+ * @param authors who can be asked to write the open section; empty if the user cannot ask
+ * @param awaitsReader whether the open section has been requested from the user
+ */
+public record PeriodEditorPage(
+    PeriodReportPage report,
+    SectionEditor editor,
+    PeriodReportPage.Section section,
+    List<Option> authors,
+    boolean awaitsReader) {
+
+  public static PeriodEditorPage of(
+      PeriodReportView report, String id, List<PeriodReportService.Author> authors) {
+    PeriodReportView.Section section = report.section(id).orElseThrow(NotFoundException::new);
+    return new PeriodEditorPage(
+        PeriodReportPage.of(report),
+        editor(report, id),
+        PeriodReportPage.section(report, section),
+        authors.stream().map(author -> new Option(author.person().value(), author.name())).toList(),
+        section
+            .request()
+            .filter(request -> request.author().equals(report.caller().user().person()))
+            .isPresent());
+  }
+
+  static List<SectionEditor.Entry> outline(PeriodReportView report) {
+    return report.sections().stream()
+        .map(
+            section ->
+                new SectionEditor.Entry(section.id(), section.heading(), report.gapsIn(section)))
+        .toList();
+  }
+
+  static SectionEditor editor(PeriodReportView report, String id) {
+    PeriodReportView.Section section = report.section(id).orElseThrow(NotFoundException::new);
+    String matter = PeriodReportPage.matterUrl(report);
+    return new SectionEditor(
+        PeriodReportPage.url(report),
+        outline(report),
+        new SectionEditor.Open(
+            id,
+            section.heading(),
+            section.template().hint().orElse(""),
+            section.text(),
+            section.revision(),
+            section.writtenBy().orElse(""),
+            section.canWrite(),
+            section.canWrite() ? List.of() : PassageView.of(section.printed(true))),
+        List.of(),
+        matter.isEmpty() ? Map.of() : Map.of("history", matter + "/history"));
+  }
+}

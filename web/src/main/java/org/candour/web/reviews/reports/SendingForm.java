@@ -1,0 +1,61 @@
+package org.candour.web.reviews.reports;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.reviews.reports.ReportSending;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormView;
+import org.candour.web.common.form.Question;
+
+/** The form that records a signed report as sent: a date, and what the report cannot show. */
+public record SendingForm(ReportSending sending) {
+
+  static final Control<LocalDate> SENT =
+      Control.date("sent", "The date it was sent").required("Enter the date it was sent");
+
+  /**
+   * The form's view model.
+   *
+   * @param stepHref the step's own page, if it needs more than this form asks; otherwise empty
+   * @param answeredNo the questions that the report does not answer
+   */
+  public record View(
+      String address, String stepHref, List<Question> questions, List<String> answeredNo) {}
+
+  static View view(ReportSending sending, FormView form) {
+    ReportView report = sending.report();
+    String caseUrl = CaseHeader.url(report.caseView().caller(), report.caseView().reference());
+    return new View(
+        report.template().address().orElse(""),
+        ReportSending.needsOnlyAnswers(sending.step())
+            ? ""
+            : CaseHeader.stepsUrl(caseUrl, report.review().review())
+                + Urls.of(sending.step().id(), "do"),
+        sending.questions().stream()
+            .map(question -> Question.of(question, form.data(), form.errors()))
+            .toList(),
+        sending.answeredNo().stream().map(question -> question.field().label()).toList());
+  }
+
+  FormFlow checking(FormFlow flow) {
+    return flow.check(data -> answers(data).errors())
+        .controls(SENT, CommandOptionFields.OVERRIDE_REASON)
+        .refusalAt("happened", SENT.name());
+  }
+
+  ProgressCommand.DoStep command(FormData data) {
+    return sending.command(answers(data).values());
+  }
+
+  private FormAnswers answers(FormData data) {
+    return FormAnswers.allowingDepartures(sending.questions(), data);
+  }
+}
