@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.criteria.Value;
@@ -75,6 +76,15 @@ public record ReportSending(ReportView report, Step step) {
     return report.caseView().caller().canActForOthers()
         ? options.reportedAt(new AtInstant(now))
         : options;
+  }
+
+  /** Whether the step counts as done. A past event that breaks a rule is saved without effect. */
+  public boolean isDoneIn(CaseView view) {
+    return view.assessment()
+        .review(report.review().review())
+        .flatMap(review -> review.step(step.id()))
+        .filter(StepStatus::isDone)
+        .isPresent();
   }
 
   private Stream<PathwayQuestion> applicable() {

@@ -269,7 +269,8 @@ class ReportServiceTest {
     ReportCommand submit = new ReportCommand.SubmitReport(REVIEW, Optional.empty());
     done(at.save("manager", "decision", "", 0));
     at.decided().at().holds("scrutineer", "council");
- at.onCase("scrutineer",
+    at.onCase(
+        "scrutineer",
         new ScrutinyCommand.NoteScrutiny(ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why?"));
 
     assertThat(((Outcome.Refused<?>) at.execute("manager", submit)).reasons())

@@ -24,7 +24,21 @@ public record SectionEditor(
   private static final String SECTION = "section-";
 
   /** A line of the outline. */
-  public record Entry(String id, String heading, List<SectionGap> gaps) {}
+  public record Entry(String id, String heading, List<SectionGap> gaps) {
+
+    private static final int LONGEST_MARK = 60;
+
+    /** Returns its first gap if that fits under the heading; empty if it has none. */
+    public String mark() {
+      String first = gaps.isEmpty() ? "" : gaps.get(0).text();
+      return first.length() > LONGEST_MARK ? "Needs checking" : first;
+    }
+
+    /** Returns the gaps that the outline does not show. */
+    public List<SectionGap> unmarked() {
+      return gaps.stream().filter(gap -> !gap.text().equals(mark())).toList();
+    }
+  }
 
   /**
    * The section that is open.

@@ -107,7 +107,7 @@ public class ReportController extends AbstractController {
     long submission = numberOrZero(data.text("submission"));
     FormFlow flow = whole(report, null);
     return switch (data.text("do")) {
-      case "submit" -> execute(flow, report, data, submitCommand(report, data));
+      case "submit" -> submit(flow, report, data);
       case "sign-off" ->
           execute(flow, report, data, new ReportCommand.SignOffReport(review, submission));
       case "return" ->
@@ -121,13 +121,18 @@ public class ReportController extends AbstractController {
     };
   }
 
-  private ReportCommand submitCommand(ReportView report, FormData data) {
+  private Response submit(FormFlow flow, ReportView report, FormData data) {
     Optional<PersonId> chair = data.person(CHAIR);
     String reason = data.text(REASON);
-    if (chair.isPresent() && (!reason.isEmpty() || !report.signers().contains(chair.get()))) {
-      return new ReportCommand.RedirectReport(review, chair.get(), reason);
+    if (chair.isEmpty() && (!reason.isEmpty() || SignOffPanel.of(report).asksWho())) {
+      return flow.reject(
+          data, List.of(FieldError.input(CHAIR, "Select who will sign off the report")));
     }
-    return new ReportCommand.SubmitReport(review, chair);
+    ReportCommand command =
+        chair.isPresent() && (!reason.isEmpty() || !report.signers().contains(chair.get()))
+            ? new ReportCommand.RedirectReport(review, chair.get(), reason)
+            : new ReportCommand.SubmitReport(review, chair);
+    return execute(flow, report, data, command);
   }
 
   private Response execute(FormFlow flow, ReportView report, FormData data, ReportCommand command) {
@@ -171,8 +176,12 @@ public class ReportController extends AbstractController {
                     reference,
                     form.command(data),
                     sending.get().options(options, SendingForm.SENT.get(data), now())),
-            url(report),
-            FlashMessage.RECORDED);
+            after ->
+                PageResponses.redirectTo(
+                    url(report),
+                    sending.get().isDoneIn(after)
+                        ? FlashMessage.RECORDED
+                        : FlashMessage.NOT_COUNTED));
   }
 
   @GET
@@ -218,10 +227,7 @@ public class ReportController extends AbstractController {
     }
     if (data.is("do", "submit")) {
       return editor.submit(
-          report,
-          data,
-          saver,
-          (saved, form) -> execute(editor.form(saved), saved, form, submitCommand(saved, form)));
+          report, data, saver, (saved, form) -> submit(editor.form(saved), saved, form));
     }
     return editor.submit(report, data, saver);
   }

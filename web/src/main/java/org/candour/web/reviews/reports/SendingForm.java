@@ -38,7 +38,8 @@ public record SendingForm(ReportSending sending) {
         ReportSending.needsOnlyAnswers(sending.step())
             ? ""
             : CaseHeader.stepsUrl(caseUrl, report.review().review())
-                + Urls.of(sending.step().id(), "do"),
+                + Urls.of(sending.step().id(), "do")
+                + "?manual=true",
         sending.questions().stream()
             .map(question -> Question.of(question, form.data(), form.errors()))
             .toList(),

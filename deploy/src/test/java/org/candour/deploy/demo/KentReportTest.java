@@ -1,0 +1,138 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseService;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportSending;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepStatus;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("Kent's rapid review report")
+class KentReportTest {
+
+  private static final TenantUser UNIT = ReportingFixture.user("kent", "diane-whitlock");
+  private static final String REVIEW = "review-1";
+  private static final String RETURNS = "agency-summaries";
+
+  private static ReportingFixture fixture;
+  private static ReportView report;
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = new ReportingFixture("kent");
+    report = reports().filter(ReportView::decided).findFirst().orElseThrow();
+  }
+
+  private static Stream<ReportView> reports() {
+    return IntStream.rangeClosed(1, 9)
+        .mapToObj(number -> "KE-" + ReportingFixture.TODAY.getYear() + "-000" + number)
+        .flatMap(reference -> fixture.casework.reports().view(UNIT, reference, REVIEW).stream());
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  private static Stream<String> headings(ReportSection section) {
+    return Stream.concat(
+        Stream.of(section.template().name() + "?"),
+        ReportText.paragraphs(section.text()).stream()
+            .map(ReportText.Paragraph::subheading)
+            .filter(heading -> !heading.isEmpty()));
+  }
+
+  @Test
+  void repeats_no_heading_and_asks_no_agency_a_question() {
+    assertThat(report.sections().stream().flatMap(KentReportTest::headings))
+        .doesNotHaveDuplicates()
+        .contains("Each agency’s involvement:")
+        .noneMatch(heading -> heading.contains("have you"));
+  }
+
+  @Test
+  void lists_parallel_proceedings_and_only_the_key_events() {
+    String reference =
+        reports()
+            .filter(
+                found ->
+                    found.review().step(RETURNS).orElseThrow().state() == StepStatus.State.OPEN)
+            .findFirst()
+            .orElseThrow()
+            .caseView()
+            .reference();
+    Value day = new Value.Moment(new OnDate(LocalDate.of(2026, 1, 5)));
+    Value events =
+        new Value.Rows(
+            List.of(
+                Map.of(
+                    Chronology.DAY,
+                    day,
+                    Chronology.EVENT,
+                    new Value.Text("Reported missing."),
+                    Chronology.KEY_EVENT,
+                    new Value.YesNo(true)),
+                Map.of(Chronology.DAY, day, Chronology.EVENT, new Value.Text("Letter sent."))));
+    Map<String, Value> answers = new HashMap<>(Map.of("key-events", events));
+    for (String id :
+        "basic-facts involvement summary-learning summary-action summary-recommendations"
+            .split(" ", -1)) {
+      answers.put(id, new Value.Text("Known to us."));
+    }
+    CaseService cases = fixture.casework.cases();
+    DemoScriptRunner.requireSuccess(
+        cases.execute(
+            UNIT,
+            reference,
+            new AgencyCommand.NameAgencies(REVIEW, Set.of("youth-justice")),
+            CommandOptions.now()));
+    DemoScriptRunner.requireSuccess(
+        cases.execute(
+            UNIT,
+            reference,
+            new ProgressCommand.DoStep(
+                REVIEW, RETURNS, Optional.of("youth-justice"), Optional.of("summary"), answers),
+            CommandOptions.now().reportedAt(new OnDate(ReportingFixture.TODAY))));
+
+    assertThat(fixture.casework.reports().paper(UNIT, reference, REVIEW).orElseThrow().toString())
+        .contains(
+            "[Parallel proceedings, ",
+            "[5 January 2026, Youth justice services, Reported missing.]")
+        .doesNotContain("Letter sent.");
+  }
+
+  @Test
+  void is_recorded_as_sent_with_one_question_and_no_yes_that_nobody_signed() {
+    ReportSending sending =
+        new ReportSending(report, report.review().type().step("outcome-to-panel").orElseThrow());
+
+    assertThat(sending.questions())
+        .extracting(question -> question.field().id())
+        .containsExactly("covering-letter");
+    assertThat(sending.command(Map.of()).answers())
+        .containsEntry("why-decided", new Value.YesNo(false));
+  }
+}
