@@ -39,12 +39,27 @@ public record BusinessSitting(
   /** Reads the attendance at an instant. The meeting must exist. */
   public static BusinessSitting of(
       BodyFile bodyFile, MeetingStatus meeting, BusinessItem item, Instant at) {
-    LocalDate day = meeting.startsAt().day();
-    Framework framework = bodyFile.frameworks().on(day).orElseThrow();
-    Constitution rules = rules(bodyFile, meeting).on(item.details().business());
-    Presence presence = Presence.of(meeting.meeting(), bodyFile.journal(), at);
     Set<PersonId> aside = new HashSet<>(item.interests());
     item.caseId().map(bodyFile.cases()::get).ifPresent(summary -> aside.addAll(summary.excluded()));
+    return of(bodyFile, meeting, item.id(), item.details().business(), aside, at);
+  }
+
+  /** Reads the attendance at an instant under the body's general rules, for no particular item. */
+  public static BusinessSitting general(BodyFile bodyFile, MeetingStatus meeting, Instant at) {
+    return of(bodyFile, meeting, "", Optional.empty(), Set.of(), at);
+  }
+
+  private static BusinessSitting of(
+      BodyFile bodyFile,
+      MeetingStatus meeting,
+      String item,
+      Optional<String> business,
+      Set<PersonId> aside,
+      Instant at) {
+    LocalDate day = meeting.startsAt().day();
+    Framework framework = bodyFile.frameworks().on(day).orElseThrow();
+    Constitution rules = rules(bodyFile, meeting).on(business);
+    Presence presence = Presence.of(meeting.meeting(), bodyFile.journal(), at);
     MeetingSeats seats =
         new MeetingSeats(framework.register(), rules.body(), bodyFile.appointments(), day);
     Map<Boolean, List<Attendee>> withdrawn =
@@ -56,7 +71,7 @@ public record BusinessSitting(
         new Sitting(
             bodyFile.body(),
             meeting.meeting(),
-            item.id(),
+            item,
             bodyFile.journal().size(),
             "",
             presence.chair(),
@@ -68,7 +83,7 @@ public record BusinessSitting(
             out.stream().flatMap(ChairTurn::of).collect(Collectors.toSet()));
     return new BusinessSitting(
         rules,
-        item.details().business(),
+        business,
         sitting,
         ChairRules.of(rules, sitting, Facts.none(), day, framework.register()));
   }

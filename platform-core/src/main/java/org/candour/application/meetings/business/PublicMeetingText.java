@@ -18,6 +18,7 @@ import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MinutesStatus;
 import org.candour.engine.meetings.MinutesStatus.Submission;
+import org.candour.engine.meetings.QuorumRecord;
 
 /**
  * Writes what the public reads of a meeting, one paragraph to a line. It names no member and no
@@ -76,6 +77,7 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
             .distinct()
             .map(seat -> seatName(body, seat))
             .collect(Collectors.joining("; ", "Members present: ", ".")));
+    lines.add(new QuorumRecord(sent, meeting).general());
     for (int i = 0; i < items.size(); i++) {
       // Minutes that were confirmed while an item was exempt were not written for the public.
       Optional<BusinessItem> minuted =

@@ -32,6 +32,7 @@ import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MinutesConfirmers;
+import org.candour.engine.meetings.QuorumRecord;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -82,8 +83,9 @@ record MinutesGenerator(
   List<Part> parts() {
     List<Part> parts = new ArrayList<>();
     parts.add(part(MEETING, "Meeting details", held()));
-    parts.add(part(ATTENDANCE, "Attendance", attendance()));
     BusinessView business = business();
+    List<Part> cases = new MinutesItemGenerator(this).all();
+    parts.add(part(ATTENDANCE, "Attendance", attendance(quorum(business, cases))));
     BusinessPassages passages = new BusinessPassages(business);
     if (!business.questions().isEmpty()) {
       parts.add(part(QUESTIONS, "Questions from the public", passages.questions()));
@@ -91,7 +93,7 @@ record MinutesGenerator(
     business
         .agenda()
         .forEach(item -> parts.add(part(item.item().id(), item.title(), passages.minutes(item))));
-    new MinutesItemGenerator(this).all().forEach(parts::add);
+    parts.addAll(cases);
     parts.add(part(OTHER, "Any other business", List.of()));
     parts.add(part(NEXT, "Next meeting", List.of(new Passage.Words(next()))));
     return parts;
@@ -126,7 +128,27 @@ record MinutesGenerator(
         new Passage.Answer("Chair", chaired.isEmpty() ? "Not recorded" : names(chaired.stream())));
   }
 
-  private List<Passage> attendance() {
+  /** States the quorum once, or for each item if it was not the same for all. */
+  private String quorum(BusinessView business, List<Part> cases) {
+    QuorumRecord quorum = new QuorumRecord(bodyFile, meeting);
+    List<Map.Entry<String, String>> byItem = new ArrayList<>();
+    business.agenda().stream()
+        .filter(item -> item.item().isTaken())
+        .forEach(item -> byItem.add(Map.entry(item.title(), quorum.of(item.item()))));
+    for (Part part : cases) {
+      meeting
+          .item(part.id())
+          .ifPresent(item -> byItem.add(Map.entry(part.title(), quorum.of(item))));
+    }
+    if (byItem.stream().map(Map.Entry::getValue).distinct().count() > 1) {
+      return byItem.stream()
+          .map(item -> item.getKey() + ". " + item.getValue())
+          .collect(Collectors.joining("\n"));
+    }
+    return byItem.isEmpty() ? quorum.general() : byItem.get(0).getValue();
+  }
+
+  private List<Passage> attendance(String quorum) {
     List<Passage> passages = new ArrayList<>();
     List<List<String>> rows =
         attended().stream()
@@ -138,19 +160,26 @@ record MinutesGenerator(
             ? new Passage.Words("No attendance was recorded.")
             : new Passage.Table(
                 "Attendance", List.of("Name", "Representing", "Attended as"), rows));
-    List<String> apologies =
+    List<Invitee> missing =
         new Invitees(bodyFile, meeting)
             .all().stream()
-                .filter(Invitee::apologises)
                 .filter(
                     invitee ->
-                        attended().stream().noneMatch(a -> a.person().equals(invitee.person())))
-                .map(this::apology)
+                        attended().stream()
+                            .noneMatch(attendee -> attendee.person().equals(invitee.person())))
                 .toList();
-    if (!apologies.isEmpty()) {
-      passages.add(new Passage.Answer("Apologies", String.join("\n", apologies)));
-    }
+    listed("Apologies", missing.stream().filter(Invitee::apologises)).ifPresent(passages::add);
+    listed(
+            "Absent",
+            missing.stream().filter(invitee -> !invitee.apologises() && !invitee.seats().isEmpty()))
+        .ifPresent(passages::add);
+    passages.add(new Passage.Answer("Quorum", quorum));
     return passages;
+  }
+
+  private Optional<Passage> listed(String heading, Stream<Invitee> invitees) {
+    String lines = invitees.map(this::absentee).collect(Collectors.joining("\n"));
+    return lines.isEmpty() ? Optional.empty() : Optional.of(new Passage.Answer(heading, lines));
   }
 
   private static String as(Attendee attendee) {
@@ -160,7 +189,7 @@ record MinutesGenerator(
         + (attendee.mode() == MeetingMode.REMOTE ? ", online" : "");
   }
 
-  private String apology(Invitee invitee) {
+  private String absentee(Invitee invitee) {
     return name(invitee.person())
         + (invitee.seats().isEmpty() ? "" : " (" + String.join("; ", invitee.seats()) + ")")
         + invitee

@@ -25,12 +25,14 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.minutes.MinutesView.State;
+import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PdfChecker;
 import org.candour.document.pdf.PdfPrinter;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.persistence.OnDatabase;
@@ -118,6 +120,45 @@ class MinutesTest {
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
     assertEquals(Optional.empty(), held.seenBy("officer", Optional.empty()), "who has no seat");
+  }
+
+  @Test
+  void state_the_quorum_when_an_item_was_taken_and_who_was_missing(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.later(1)
+        .at()
+        .execute(
+            held.decided().meeting(),
+            CommandOptions.now(),
+            new AttendanceCommand.Depart(new PersonId("inspector")));
+    assertThat(held.later(2).seenBy("manager").part("attendance").orElseThrow().passages())
+        .contains(new Passage.Answer("Quorum", "Quorate."));
+
+    PanelFixture at = held.later(3).at();
+    String meeting =
+        done(at.casework()
+                .meetings()
+                .call(
+                    at.user("manager"),
+                    "panel",
+                    new AtInstant(at.now()),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    at.execute(
+        meeting,
+        CommandOptions.now(),
+        DecidedCase.arrives("director", AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+
+    assertThat(
+            text(
+                at.casework()
+                    .minutes()
+                    .view(at.user("manager"), "panel", meeting, Optional.empty())
+                    .orElseThrow()))
+        .containsSubsequence("Absent", "inspector", "Quorum", "Not quorate. The meeting needed ")
+        .containsIgnoringCase("police");
   }
 
   @Test

@@ -1,0 +1,88 @@
+package org.candour.engine.meetings;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.quorum.QuorumRequirement;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Whether a meeting was quorate, as its minutes say it. Members come and go, so each item is judged
+ * when it was taken, and anything else when the last attendee had arrived.
+ */
+public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
+
+  /** Describes the quorum under the body's general rules. */
+  public String general() {
+    return describe(BusinessSitting.general(bodyFile, meeting, lastArrival()).quorum().verdict());
+  }
+
+  public String of(BusinessItem item) {
+    Instant taken =
+        lastTime(
+                item.entries().stream().filter(KnownEntry::isActive),
+                event ->
+                    event instanceof BusinessEvent.MotionPut
+                        || event instanceof BusinessEvent.ItemClosed)
+            .orElseGet(this::lastArrival);
+    return describe(BusinessSitting.of(bodyFile, meeting, item, taken).quorum().verdict());
+  }
+
+  public String of(MeetingStatus.ItemStanding item) {
+    Instant taken =
+        lastTime(
+                bodyFile.journal().active(),
+                event ->
+                    event instanceof AgendaEvent.ItemConcluded concluded
+                        && concluded.item().equals(item.item()))
+            .orElseGet(this::lastArrival);
+    return describe(
+        new MeetingReader(bodyFile, taken)
+            .read(meeting.meeting())
+            .flatMap(then -> then.item(item.item()))
+            .orElse(item)
+            .quorum());
+  }
+
+  private Instant lastArrival() {
+    return lastTime(
+            bodyFile.journal().active(),
+            event ->
+                event instanceof AttendanceEvent.Arrived arrived
+                    && arrived.meeting().equals(meeting.meeting()))
+        .orElse(meeting.startsAt().start());
+  }
+
+  private static Optional<Instant> lastTime(
+      Stream<KnownEntry> entries, Predicate<JournalEvent> matches) {
+    return entries
+        .filter(entry -> matches.test(entry.event()))
+        .map(entry -> entry.happened().last())
+        .max(Comparator.naturalOrder());
+  }
+
+  private static String describe(QuorumVerdict verdict) {
+    List<String> missing =
+        verdict.needs().stream()
+            .filter(need -> !need.met())
+            .map(QuorumRequirement::toMend)
+            .toList();
+    return switch (verdict.state()) {
+      case QUORATE -> "Quorate.";
+      case NOT_SET -> "The policy sets no quorum.";
+      case NOT_QUORATE ->
+          missing.isEmpty()
+              ? "Not quorate. No members were recorded as present."
+              : "Not quorate. The meeting needed " + Sentence.and(missing) + ".";
+    };
+  }
+}
