@@ -1,6 +1,7 @@
 package org.candour.engine.family;
 
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.Age;
 import org.candour.domain.time.PartialDate;
 
@@ -94,8 +96,9 @@ public record FamilyMember(String id, Map<String, Value> details) {
   }
 
   /**
-   * Returns the age on a day, or at death. It is empty for an unborn baby, and starts with "c." if
-   * a partial date leaves it uncertain.
+   * Returns the age on a day, or at death: in years, or for a baby in days, weeks or months, such
+   * as "7 weeks". It is empty for an unborn baby, and starts with "c." if a partial date leaves it
+   * uncertain.
    */
   public Optional<String> ageOn(LocalDate day) {
     if (isUnborn() || (hasDied() && diedOn().isEmpty())) {
@@ -106,10 +109,29 @@ public record FamilyMember(String id, Map<String, Value> details) {
         .flatMap(Value::knownDay)
         .flatMap(
             born -> {
-              Optional<Age> oldest = Age.on(until.last(), born.first());
-              boolean certain = oldest.equals(Age.on(until.first(), born.last()));
-              return oldest.map(age -> (certain ? "" : "c.") + age.years());
+              Optional<String> oldest = age(until.last(), born.first());
+              boolean certain = oldest.equals(age(until.first(), born.last()));
+              return oldest.map(age -> (certain ? "" : "c.") + age);
             });
+  }
+
+  /** Returns the age with its unit as one letter, such as "7w", to fit a genogram's symbol. */
+  public Optional<String> shortAgeOn(LocalDate day) {
+    return ageOn(day).map(age -> age.replaceFirst(" (\\w)\\w*$", "$1"));
+  }
+
+  private static Optional<String> age(LocalDate day, LocalDate born) {
+    return Age.on(day, born)
+        .map(age -> age.isUnder(1) ? babyAge(day, born) : Integer.toString(age.years()));
+  }
+
+  private static String babyAge(LocalDate day, LocalDate born) {
+    int months = (int) ChronoUnit.MONTHS.between(born, day);
+    int days = (int) ChronoUnit.DAYS.between(born, day);
+    if (months >= 3) {
+      return Plural.count(months, "month");
+    }
+    return days < 7 ? Plural.count(days, "day") : Plural.count(days / 7, "week");
   }
 
   /** Returns the recorded sex, or the one that a relationship such as "mother" implies. */

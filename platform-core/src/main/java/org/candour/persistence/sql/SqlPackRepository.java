@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.meetings.packs.PackCopyRow;
 import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackFailure;
@@ -42,12 +43,30 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   }
 
   @Override
-  public boolean saveLayout(PartnershipId partnership, String pack, ByteString layout) {
+  public void restart(PartnershipId partnership, PackRow pack) {
+    int unsent =
+        sql.update(
+            "update pack set person = ?, made_at = ?, laid = null where partnership = ? and id = ? and sent_at is null",
+            pack.person().value(),
+            SqlTimestamps.forStorage(pack.made()),
+            partnership.value(),
+            pack.id());
+    if (unsent == 0) {
+      throw new WriteConflictException("this pack", new IllegalStateException("already sent"));
+    }
+    // The files are then unreferenced, and the sweep removes them.
+    sql.update(
+        "delete from pack_copy where partnership = ? and pack = ?", partnership.value(), pack.id());
+  }
+
+  @Override
+  public boolean saveLayout(PartnershipId partnership, PackRow pack, ByteString layout) {
     return sql.update(
-            "update pack set laid = ? where partnership = ? and id = ? and laid is null",
+            "update pack set laid = ? where partnership = ? and id = ? and made_at = ? and laid is null",
             layout.array(),
             partnership.value(),
-            pack)
+            pack.id(),
+            SqlTimestamps.forComparison(pack.made()))
         > 0;
   }
 

@@ -1,5 +1,8 @@
 package org.candour.web.meetings;
 
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
@@ -123,6 +126,13 @@ public record MeetingPage(
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {
     return Urls.of("p", caller.user().partnership().value(), "meetings", body, meeting);
+  }
+
+  /** Redirects from a URL whose page is now part of another. The query can restore a form. */
+  public static Response redirectKeepingQuery(String address, UriInfo asked) {
+    return Response.seeOther(
+            UriBuilder.fromPath(address).replaceQuery(asked.getRequestUri().getRawQuery()).build())
+        .build();
   }
 
   static Page layout(Caller caller, MeetingView view) {

@@ -52,9 +52,7 @@ public final class MeetingTaskLinks {
             .map(meeting -> MeetingPage.address(view.caller(), meeting.body(), meeting.meeting()));
     return task.kind() == MeetingTask.Kind.MINUTES
         ? meetingUrl.map(url -> url + "/minutes")
-        : meetingUrl
-            .map(url -> url + "/packs/send")
-            .or(() -> bookingUrl(view, review, task.decision()));
+        : meetingUrl.map(url -> url + "/packs").or(() -> bookingUrl(view, review, task.decision()));
   }
 
   private static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {

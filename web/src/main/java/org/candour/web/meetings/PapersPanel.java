@@ -15,25 +15,26 @@ public record PapersPanel(String status, Link next) {
   static PapersPanel of(PackStatus pack, Caller caller, String meetingUrl) {
     String packs = meetingUrl + "/packs";
     boolean prepares = PackService.canCreate(caller);
-    boolean onlyPack = pack.packs() == 1;
-    if (pack.packs() == 0) {
-      return new PapersPanel(
-          prepares
-              ? "Create the pack once the returns are in."
-              : "The pack has not been created yet.",
-          prepares ? Link.to("Create the pack", packs) : Link.to("", ""));
-    }
     if (prepares && pack.sent().isEmpty()) {
       return new PapersPanel(
-          onlyPack
-              ? "The pack has not been sent to members yet."
-              : "The latest papers have not been sent to members yet.",
-          Link.to("Send the pack", packs + "/send"));
+          pack.packs() > 1
+              ? "The late papers have not been sent yet."
+              : "The pack has not been sent yet.",
+          Link.to("Prepare the pack", packs));
     }
+    if (pack.packs() == 0) {
+      return new PapersPanel("The pack is not ready yet.", Link.to("", ""));
+    }
+    if (!pack.readable()) {
+      return new PapersPanel(
+          "The pack has been sent, but its pages are not ready yet.",
+          Link.to("Check the pack", packs + "/" + pack.packs()));
+    }
+    // The business unit goes to the page that also shows any late papers to send.
     return new PapersPanel(
-        prepares
-            ? "The pack was marked as sent on " + LondonTime.format(pack.sent().orElseThrow()) + "."
-            : "The pack is ready.",
-        Link.to("Read the pack", onlyPack ? packs + "/1" : packs));
+        pack.sent()
+            .map(at -> "The pack was sent on " + LondonTime.format(at) + ".")
+            .orElse("The pack may change until it is sent."),
+        Link.to("Read the pack", pack.packs() == 1 && !prepares ? packs + "/1" : packs));
   }
 }

@@ -70,7 +70,7 @@ public record PackResponse(
       implements JsonResponse {}
 
   /**
-   * A paragraph, a question and answer, or a table.
+   * A paragraph, a question and answer, or a table. A picture is given as its description.
    *
    * @param onPages the page of each row, or of the whole passage
    */
@@ -158,6 +158,14 @@ public record PackResponse(
     if (passage instanceof Passage.Table table) {
       return new PassageResponse(
           Optional.empty(), Optional.empty(), table.heads(), table.rows(), pages);
+    }
+    if (passage instanceof Passage.Picture picture) {
+      return new PassageResponse(
+          Optional.empty(),
+          Optional.of(picture.drawing().description()),
+          List.of(),
+          List.of(),
+          pages);
     }
     String text =
         passage instanceof Passage.Points points

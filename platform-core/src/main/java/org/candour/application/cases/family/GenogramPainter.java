@@ -216,7 +216,7 @@ final class GenogramPainter {
       shapes.addAll(GenogramSymbols.draw(Symbol.DIED, x, y, reach, fill, ink));
     } else {
       member
-          .ageOn(today)
+          .shortAgeOn(today)
           .ifPresent(age -> shapes.add(new Drawing.Label(x, y + 5, age, 15, true, true, ink)));
     }
     int baseline = y + SYMBOL_SIZE + 4;

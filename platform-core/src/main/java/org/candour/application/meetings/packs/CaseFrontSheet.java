@@ -84,6 +84,15 @@ record CaseFrontSheet(
     return sections;
   }
 
+  List<String> missingReturns() {
+    return returns(List.of(), Map.of()).stream()
+        .flatMap(section -> section.lines().stream())
+        .filter(Line::warning)
+        .map(Line::label)
+        .distinct()
+        .toList();
+  }
+
   private FrontSection person() {
     FamilyMember person = view.family().subject();
     List<Line> lines = new ArrayList<>();

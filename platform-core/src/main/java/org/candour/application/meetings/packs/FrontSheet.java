@@ -65,6 +65,17 @@ final class FrontSheet {
     return sections;
   }
 
+  /** Names each agency whose return has not been received, with the case if there are several. */
+  List<String> missingReturns() {
+    List<String> missing = new ArrayList<>();
+    for (CaseFrontSheet sheet :
+        reviews.stream().flatMap(review -> sheetOf(review).stream()).toList()) {
+      String inCase = reviews.size() > 1 ? " (" + sheet.view().reference() + ")" : "";
+      sheet.missingReturns().forEach(agency -> missing.add(agency + inCase));
+    }
+    return missing;
+  }
+
   private static FrontSection ofMeeting(Meeting meeting) {
     MeetingView view = meeting.current();
     MeetingDetails details = view.details();

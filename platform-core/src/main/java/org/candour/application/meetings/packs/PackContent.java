@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
@@ -85,7 +86,7 @@ record PackContent(
         .findFirst()
         .map(
             reviewStatus -> {
-              List<PackedPart> parts = parts(request, view, reviewStatus, "", made);
+              List<PackedPart> parts = parts(request, opened, view, reviewStatus, "", made);
               Review only = review(request, opened, review, Optional.empty(), parts, made);
               return new PackContent(
                   request.caller(),
@@ -135,11 +136,21 @@ record PackContent(
   }
 
   private static List<PackedPart> parts(
-      RequestContext request, CaseView view, ReviewStatus review, String heading, Instant made) {
-    return view.toDeclare().isEmpty()
-        ? new ReviewPartsBuilder(PackReviewSnapshot.of(view, review, heading, made))
-            .all(filesInOrder(request, view.id(), view.history()))
-        : List.of();
+      RequestContext request,
+      RequestContext.OpenedCase opened,
+      CaseView view,
+      ReviewStatus review,
+      String heading,
+      Instant made) {
+    if (!view.toDeclare().isEmpty()) {
+      return List.of();
+    }
+    Optional<Genogram> genogram =
+        view.reads(review.review()) && !view.family().relatives().isEmpty()
+            ? Genogram.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(made)))
+            : Optional.empty();
+    return new ReviewPartsBuilder(PackReviewSnapshot.of(view, review, heading, made))
+        .all(genogram, filesInOrder(request, view.id(), view.history()));
   }
 
   /** Returns the files in the order attached, so that page 1 of a scan precedes page 2. */
@@ -194,7 +205,7 @@ record PackContent(
               String heading = named(view.title(), view.reference());
               return view.assessment()
                   .review(item.review())
-                  .map(review -> parts(request, view, review, heading, made))
+                  .map(review -> parts(request, opened, view, review, heading, made))
                   .map(parts -> review(request, opened, item.review(), decision, parts, made));
             });
   }

@@ -1,10 +1,13 @@
 package org.candour.application.meetings.packs;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -13,7 +16,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param recipients the expected attendees who may read a case in it, except the sender
  * @param tasks the outstanding tasks of sending the papers, in the cases on the agenda
  * @param questions the questions of the tasks that sending completes, each once
- * @param suggested the answers that follow from the contents of the pack, by question id
+ * @param suggested the answers that sending records unless it is given others, by question id
  * @param omitted the number of papers added since the last pack was created
  */
 public record PackDispatch(
@@ -23,13 +26,44 @@ public record PackDispatch(
     List<Task> tasks,
     List<PathwayQuestion> questions,
     Map<String, Boolean> suggested,
-    int omitted) {
+    int omitted,
+    Contents contents) {
   public PackDispatch {
     recipients = List.copyOf(recipients);
     tasks = List.copyOf(tasks);
     questions = List.copyOf(questions);
     suggested = Map.copyOf(suggested);
   }
+
+  /** Returns the questions that the sender must answer, because the pack does not. */
+  public List<PathwayQuestion> openQuestions() {
+    return questions.stream()
+        .filter(question -> !suggested.containsKey(question.field().id()))
+        .toList();
+  }
+
+  /** Whether the pack lacks something that the policy allows it to lack only with a reason. */
+  public boolean needsReason() {
+    Map<String, Value> known = new HashMap<>();
+    suggested.forEach((id, yes) -> known.put(id, new Value.YesNo(yes)));
+    return questions.stream()
+        .filter(question -> question.isDeparture(known))
+        .flatMap(question -> question.rule().stream())
+        .anyMatch(rule -> rule.level() == Enforcement.REFUSE_UNLESS_REASON);
+  }
+
+  /**
+   * What is still to be sent.
+   *
+   * @param number the number of the pack that holds it
+   * @param missingReturns the agencies whose returns have not been received
+   * @param built whether that pack has been built, as it would be sent
+   */
+  public record Contents(
+      int number, List<Paper> papers, List<String> missingReturns, boolean built) {}
+
+  /** A paper, with its heading in the contents, which may be empty. */
+  public record Paper(String group, String title) {}
 
   /** A person for whom the pack is meant. */
   public record Recipient(PersonId person, String name, boolean hasEmail) {}

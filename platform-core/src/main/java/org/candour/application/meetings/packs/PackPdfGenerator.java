@@ -133,7 +133,15 @@ public class PackPdfGenerator {
         .stream()
         .filter(copy -> copy.state() == State.WAITS)
         .min(Comparator.comparing(PackCopyRow::asked))
-        .ifPresent(copy -> generateCopy(partnership, pack, copy, worker));
+        .ifPresent(copy -> generateCopy(partnership, reload(partnership, pack), copy, worker));
+  }
+
+  /** An unsent pack can be restarted at any time. */
+  private PackRow reload(PartnershipId partnership, PackRow pack) {
+    return store
+        .inTransactionWithRetry(
+            tx -> tx.repository(PackRepository.class).of(partnership, pack.subject(), pack.about()))
+        .get(pack.number() - 1);
   }
 
   /** The request always ends as made or failed. A failed one is retried only if asked for again. */
@@ -213,17 +221,10 @@ public class PackPdfGenerator {
         && !store.inTransactionWithRetry(
             tx ->
                 tx.repository(PackRepository.class)
-                    .saveLayout(partnership, pack.id(), layout.serialise()))) {
-      // another node fixed the page numbers first, and this file has to agree with them
+                    .saveLayout(partnership, pack, layout.serialise()))) {
+      // another node fixed the page numbers first, or the pack has been restarted
       files.remove(partnership, file);
-      PackRow laidOut =
-          store
-              .inTransactionWithRetry(
-                  tx ->
-                      tx.repository(PackRepository.class)
-                          .of(partnership, pack.subject(), pack.about()))
-              .get(pack.number() - 1);
-      return generate(partnership, laidOut, asked, worker);
+      return generate(partnership, reload(partnership, pack), asked, worker);
     }
     return asked.made(content.audienceKey(layout), booklet.parts().size(), file);
   }
@@ -247,7 +248,7 @@ public class PackPdfGenerator {
   }
 
   private List<PackedPart> newParts(PartnershipId partnership, PackRow pack, PackContent content) {
-    return PackService.newParts(
+    return PackPreparer.newParts(
         content,
         store.inTransactionWithRetry(
             tx ->

@@ -18,8 +18,15 @@ public interface PackRepository {
   /** Returns the packs of a review or meeting, in order. */
   List<PackRow> of(PartnershipId partnership, String subject, String about);
 
-  /** Stores a pack's layout, which is then immutable. Returns false if it is already set. */
-  boolean saveLayout(PartnershipId partnership, String pack, ByteString layout);
+  /**
+   * Gives an unsent pack its new creator and time, and discards its layout and files.
+   *
+   * @throws org.candour.application.common.store.WriteConflictException if it has been sent
+   */
+  void restart(PartnershipId partnership, PackRow pack);
+
+  /** Stores a pack's layout. Returns false if it is already set or the pack has been restarted. */
+  boolean saveLayout(PartnershipId partnership, PackRow pack, ByteString layout);
 
   /** Records when a pack was sent. Returns false if it had already been sent. */
   boolean markSent(PartnershipId partnership, String pack, Instant at);

@@ -2,6 +2,7 @@ package org.candour.application.meetings.packs;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 
@@ -33,6 +34,13 @@ public record PackRow(
       Instant made,
       Optional<ByteString> laid) {
     this(id, subject, about, number, person, made, laid, Optional.empty());
+  }
+
+  /** Returns the keys of its parts in order, which are none while the pack is being built. */
+  Stream<String> keys() {
+    return layout.stream()
+        .flatMap(laid -> PackLayout.read(laid).slots().stream())
+        .map(PackLayout.Slot::key);
   }
 
   /** Returns the page count, which is 0 while the pack is being built. */

@@ -39,17 +39,17 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.validation.Authority;
 
 /** Sends a meeting's packs to its members, and completes the tasks that the policy ties to that. */
-record PackSender(
-    RequestContext request, PackTarget.OfMeeting target, PackContent content, List<PackRow> packs) {
+record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPreparer preparer) {
+
   private MeetingView meeting() {
-    return content.atMeeting().orElseThrow();
+    return preparer.content().atMeeting().orElseThrow();
   }
 
   /** An outstanding task of sending the papers in one case. */
   private record PapersTask(CaseRow row, String review, StepStatus status, boolean inPack) {
     Optional<String> obstacle() {
       if (!inPack) {
-        return Optional.of("This case is not in the pack yet.");
+        return Optional.of("The pack has no papers for this case.");
       }
       return status.waitsFor().stream().findFirst().map(Reason::message);
     }
@@ -65,7 +65,7 @@ record PackSender(
     Set<PersonId> reachable = MailEnqueuer.of(request).reachablePeople();
     return new PackDispatch(
         meeting(),
-        PackStatus.of(packs),
+        PackStatus.of(preparer.packs()),
         recipients().stream()
             .map(
                 person ->
@@ -86,69 +86,94 @@ record PackSender(
             .toList(),
         List.copyOf(questions.values()),
         suggestedAnswers(tasks),
-        PackService.newParts(content, packs).size());
+        PackPreparer.newParts(preparer.content(), preparer.packs()).size(),
+        new PackDispatch.Contents(
+            preparer.nextNumber(),
+            preparer.pending().stream()
+                .map(part -> new PackDispatch.Paper(part.group(), part.title()))
+                .toList(),
+            preparer.content().frontSheet().missingReturns(),
+            preparer.isUpToDate()));
   }
 
   /** A question that several cases share is answered Yes only if that is true of them all. */
   private Map<String, Boolean> suggestedAnswers(List<PapersTask> tasks) {
     Map<String, Boolean> answers = new HashMap<>();
-    for (PapersTask task : tasks.stream().filter(t -> t.obstacle().isEmpty()).toList()) {
-      LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
-      PackedEntries packed =
-          new PackedEntries(
-              task.row().id(),
-              loaded.assessment().review(task.review()).orElseThrow(),
-              loaded.journal().entries(),
-              packedKeys().collect(Collectors.toSet()));
-      for (PathwayQuestion question : questions(task)) {
-        question
-            .prefill()
-            .flatMap(packed::answer)
-            .ifPresent(yes -> answers.merge(question.field().id(), yes, Boolean::logicalAnd));
-      }
+    tasks.stream()
+        .filter(task -> task.obstacle().isEmpty())
+        .forEach(
+            task ->
+                knownAnswers(task)
+                    .forEach((id, yes) -> answers.merge(id, yes, Boolean::logicalAnd)));
+    return answers;
+  }
+
+  /** Returns the answers that follow from the contents of the pack, by question id. */
+  private Map<String, Boolean> knownAnswers(PapersTask task) {
+    LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
+    PackedEntries packed =
+        new PackedEntries(
+            task.row().id(),
+            loaded.assessment().review(task.review()).orElseThrow(),
+            loaded.journal().entries(),
+            packedKeys().collect(Collectors.toSet()));
+    Map<String, Boolean> answers = new HashMap<>();
+    for (PathwayQuestion question : questions(task)) {
+      question
+          .prefill()
+          .flatMap(packed::answer)
+          .ifPresent(yes -> answers.put(question.field().id(), yes));
     }
     return answers;
   }
 
   /** Sending again emails only those who have not had the latest pack. */
   void send(CommandContext context, Map<String, Value> answers) {
-    PackStatus status = PackStatus.of(packs);
     if (meeting().status().cancelled()) {
       throw refused("This meeting is cancelled.", "Book another meeting and create its pack.");
     }
-    if (status.packs() == 0) {
-      throw refused("There is no pack to send.", "Create the pack and wait until it is ready.");
+    if (preparer.packs().isEmpty() && preparer.pending().isEmpty()) {
+      throw refused("There are no papers to send.", "Put a case or an item on the agenda first.");
     }
+    preparer
+        .obstacle()
+        .ifPresent(
+            reason -> {
+              throw RollbackException.refused(reason);
+            });
     Set<String> asked =
         preview().questions().stream()
             .map(question -> question.field().id())
             .collect(Collectors.toSet());
-    if (status.sent().isEmpty() && !asked.containsAll(answers.keySet())) {
+    if (PackStatus.of(preparer.packs()).sent().isEmpty() && !asked.containsAll(answers.keySet())) {
       throw RollbackException.refused(
           Reason.input("answers", "Answer only the questions that sending this pack asks."));
     }
+    preparer.update();
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
         .forEach(task -> complete(context, task, answers));
     // The latest pack goes with any earlier ones that are unsent, or that it was first sent with.
+    List<PackRow> packs = preparer.reloaded().packs();
+    PackRow latest = packs.get(packs.size() - 1);
     List<PackRow> together =
-        packs.subList(0, status.packs()).stream()
-            .filter(pack -> pack.sent().equals(status.sent()))
-            .toList();
+        packs.stream().filter(pack -> pack.sent().equals(latest.sent())).toList();
     for (PackRow pack : together) {
       request
           .tx()
           .repository(PackRepository.class)
           .markSent(request.partnership(), pack.id(), request.now());
     }
+    // The count is part of what makes an email a repeat, so it must not appear once the build ends.
+    boolean builtBeforehand = latest.made().isBefore(latest.sent().orElse(request.now()));
     new PackNotifier(MailEnqueuer.of(request))
         .enqueue(
             recipients(),
             target.body(),
             target.meeting(),
             together.get(0).number(),
-            status.packs(),
-            together.stream().mapToInt(PackRow::pages).sum());
+            latest.number(),
+            builtBeforehand ? together.stream().mapToInt(PackRow::pages).sum() : 0);
   }
 
   private static RollbackException refused(String message, String remedy) {
@@ -158,6 +183,7 @@ record PackSender(
   /** A sender who does not own the task reports it on the owner's behalf. */
   private void complete(CommandContext context, PapersTask task, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>(answers);
+    knownAnswers(task).forEach((id, yes) -> own.putIfAbsent(id, new Value.YesNo(yes)));
     own.keySet()
         .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
     Step step = task.status().step();
@@ -226,17 +252,17 @@ record PackSender(
     return packedKeys().anyMatch(key -> key.startsWith(item.caseId() + "/"));
   }
 
+  /** Returns the keys of everything that members have once the pack is sent. */
   private Stream<String> packedKeys() {
-    return packs.stream()
-        .flatMap(pack -> pack.layout().stream())
-        .flatMap(layout -> PackLayout.read(layout).slots().stream())
-        .map(PackLayout.Slot::key);
+    return Stream.concat(
+        preparer.packs().stream().flatMap(PackRow::keys),
+        preparer.content().parts().stream().map(PackedPart::key));
   }
 
   private List<PersonId> recipients() {
     PartnershipData data = request.data();
     PartnershipData.StoredJournal journal =
-        data.journal(JournalSubject.ofBody(target.body()), content.subject());
+        data.journal(JournalSubject.ofBody(target.body()), preparer.content().subject());
     BodyFile bodyFile =
         data.bodyFile(target.body(), journal, Optional.of(target.meeting()), request.now());
     MeetingStatus whole = Engine.assess(bodyFile, target.meeting(), request.now()).orElseThrow();

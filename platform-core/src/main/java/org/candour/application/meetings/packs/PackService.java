@@ -4,10 +4,8 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.StoredFileService;
@@ -65,7 +63,7 @@ public class PackService {
   }
 
   private static PackListView list(RequestContext request, PackTarget target, PackContent content) {
-    List<PackRow> rows = rows(request, target, content);
+    List<PackRow> rows = PackPreparer.of(request, target, content).packs();
     boolean canCreate = canCreate(request.caller());
     content
         .inCase()
@@ -79,7 +77,7 @@ public class PackService {
         content.atMeeting(),
         content.title(),
         rows.stream().map(row -> line(request, row)).toList(),
-        canCreate ? newParts(content, rows).size() : 0,
+        canCreate ? PackPreparer.newParts(content, rows).size() : 0,
         canCreate);
   }
 
@@ -99,26 +97,9 @@ public class PackService {
     return caller.canManageMeetings() && !caller.closed();
   }
 
-  private static List<PackRow> rows(
-      RequestContext request, PackTarget target, PackContent content) {
-    return request
-        .tx()
-        .repository(PackRepository.class)
-        .of(request.partnership(), content.subject(), target.about());
-  }
-
-  /** Returns the parts that are not yet in any of the given packs. */
-  static List<PackedPart> newParts(PackContent content, List<PackRow> packs) {
-    Set<String> known = new HashSet<>();
-    packs.stream()
-        .flatMap(row -> row.layout().stream())
-        .forEach(layout -> PackLayout.read(layout).slots().forEach(slot -> known.add(slot.key())));
-    return content.parts().stream().filter(part -> !known.contains(part.key())).toList();
-  }
-
   /**
-   * Starts a full pack, or a supplement with what has been added since the last one. It is
-   * generated in the background.
+   * Starts the pack in the background. One that has not been sent is rebuilt; after that, what has
+   * been added since becomes late papers.
    */
   public Outcome<PackListView> make(TenantUser user, PackTarget target) {
     Optional<Outcome<PackListView>> outcome =
@@ -129,41 +110,22 @@ public class PackService {
 
   private static Optional<Outcome<PackListView>> startPack(
       RequestContext request, PackTarget target, PackContent content) {
-    List<PackRow> before = rows(request, target, content);
     if (!canCreate(request.caller())) {
       return refused(
           "Only the business unit can create a pack.",
           "Ask them to create it or to add late papers.");
     }
-    Optional<PackRow> unfinished =
-        before.stream().filter(row -> row.layout().isEmpty()).findFirst();
-    Optional<String> excess = PackLimits.excess(newParts(content, before));
-    if (unfinished.isEmpty() && excess.isPresent()) {
-      return refused(
-          "The pack is too large to create. " + excess.get(),
-          target instanceof PackTarget.OfMeeting
-              ? "Create a pack for each review instead, or move a case to another meeting."
-              : "Read the returns in the case, or ask the agencies to send shorter ones.");
-    }
-    if (unfinished.isPresent()) { // retry the unfinished pack
-      requestPdf(request, unfinished.get(), "");
-    } else if (newParts(content, before).isEmpty()) {
+    PackPreparer preparer = PackPreparer.of(request, target, content);
+    if (preparer.isUpToDate()) {
       return refused(
           "There are no new papers since the last pack was created.",
           "Try again when a return or file has been added.");
-    } else {
-      PackRow row =
-          new PackRow(
-              Ids.next(request.now()),
-              content.subject(),
-              target.about(),
-              before.size() + 1,
-              request.person(),
-              request.now(),
-              Optional.empty());
-      request.tx().repository(PackRepository.class).begin(request.partnership(), row);
-      requestPdf(request, row, "");
     }
+    Optional<Reason> obstacle = preparer.obstacle();
+    if (obstacle.isPresent()) {
+      return Optional.of(new Outcome.Refused<>(List.of(obstacle.get())));
+    }
+    preparer.update();
     return Optional.of(new Outcome.Done<>(list(request, target, content)));
   }
 
@@ -200,20 +162,25 @@ public class PackService {
     return query(user, target, request -> sender(request, target).map(PackSender::preview));
   }
 
-  /** Sends a meeting's finished packs to its members, and returns the state afterwards. */
+  /**
+   * Brings a meeting's pack up to date, sends it to the members, and returns the state afterwards.
+   */
   public Outcome<PackDispatch> send(
       TenantUser user,
       PackTarget.OfMeeting target,
       PackCommand.SendPack command,
       CommandOptions options) {
-    return runner.onMeeting(
-        user,
-        target.body(),
-        target.meeting(),
-        command,
-        options,
-        context -> send(context, target, command),
-        () -> dispatch(user, target));
+    Outcome<PackDispatch> outcome =
+        runner.onMeeting(
+            user,
+            target.body(),
+            target.meeting(),
+            command,
+            options,
+            context -> send(context, target, command),
+            () -> dispatch(user, target));
+    trigger.trigger(user.partnership());
+    return outcome;
   }
 
   private static PackDispatch send(
@@ -228,7 +195,8 @@ public class PackService {
     return request.caller().inBusinessUnit()
         ? PackContent.of(request, target, request.now())
             .map(
-                content -> new PackSender(request, target, content, rows(request, target, content)))
+                content ->
+                    new PackSender(request, target, PackPreparer.of(request, target, content)))
         : Optional.empty();
   }
 

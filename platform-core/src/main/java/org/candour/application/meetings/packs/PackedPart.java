@@ -27,4 +27,12 @@ record PackedPart(
   PackedPart {
     passages = List.copyOf(passages);
   }
+
+  /** Returns the case that a part's key names; empty for a part of the meeting itself. */
+  static Optional<String> caseOf(String key) {
+    int slash = key.indexOf('/');
+    return slash < 0 || key.startsWith("file/")
+        ? Optional.empty()
+        : Optional.of(key.substring(0, slash));
+  }
 }

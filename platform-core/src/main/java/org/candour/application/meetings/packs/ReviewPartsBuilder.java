@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
@@ -16,21 +19,24 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.proof.ByteString;
 
 /**
- * Builds the parts of a pack for one review: the referral and answers in policy order, then the
- * chronology, then the files.
+ * Builds the parts of a pack for one review: the referral, the genogram, the answers in policy
+ * order, the chronology and the files.
  */
 record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
 
   /**
    * Returns all the parts.
    *
+   * @param genogram the family as it was known when the pack was created
    * @param files the case's files that the reader may see
    */
-  List<PackedPart> all(List<FileView> files) {
+  List<PackedPart> all(Optional<Genogram> genogram, List<FileView> files) {
     List<PackedPart> parts = new ArrayList<>();
     answered(Paper.REFERRAL, snapshot.review().type().referral().rule()).forEach(parts::add);
+    genogram.map(this::genogram).ifPresent(parts::add);
     snapshot.review().type().steps().stream()
         .filter(step -> !isBlind(step.id()))
         .forEach(step -> answered(step.id(), step.rule()).forEach(parts::add));
@@ -40,6 +46,21 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         .flatMap(file -> file(file).stream())
         .forEach(parts::add);
     return parts;
+  }
+
+  /** Readers may see different details of the family, so the picture is its own variant. */
+  private PackedPart genogram(Genogram genogram) {
+    List<Passage> passages = new ArrayList<>(List.of(new Passage.Picture(genogram.drawing())));
+    if (!genogram.omissions().isEmpty()) {
+      passages.add(
+          new Passage.Answer(
+              "Not shown",
+              genogram.omissions().stream()
+                  .map(omission -> omission.member().displayName() + ": " + omission.reason())
+                  .collect(Collectors.joining("\n"))));
+    }
+    return snapshot.part(
+        "genogram", "Genogram", "", ByteString.utf8(passages.toString()).sha256().hex(), passages);
   }
 
   private boolean isThisReview(String review) {
@@ -102,7 +123,6 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   }
 
   private PackedPart answered(PaperSource source) {
-    String name = name(source);
     boolean withdrawn = snapshot.takenBack().contains(source.sequence());
     List<Passage> passages = new ArrayList<>();
     if (withdrawn) {
@@ -116,18 +136,31 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             + Optional.ofNullable(snapshot.corrected().get(source.sequence()))
                 .map(at -> "." + at)
                 .orElse(""),
-        source.agency().map(id -> snapshot.agency(id) + ": " + name).orElse(name),
-        source.happened().displayText()
+        title(source),
+        (isReturn(source) ? source.stepName() + ", " : "")
+            + source.happened().displayText()
             + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
         withdrawn ? "back" : "",
         passages);
   }
 
-  private String name(PaperSource source) {
-    if (source.step().equals(Paper.REFERRAL)) {
-      return "The referral";
+  private String title(PaperSource source) {
+    String name = source.step().equals(Paper.REFERRAL) ? "The referral" : source.stepName();
+    Optional<String> agency = source.agency().map(snapshot::agency);
+    if (agency.isEmpty()) {
+      return name;
     }
-    return isNilReturn(source) ? "Nil return" : source.stepName();
+    if (isNilReturn(source)) {
+      return "Nil return from " + agency.get();
+    }
+    return isReturn(source) ? "Return from " + agency.get() : agency.get() + ": " + name;
+  }
+
+  private boolean isReturn(PaperSource source) {
+    ReviewType type = snapshot.review().type();
+    return type.step(source.step())
+        .filter(step -> !step.questions().isEmpty() && type.asksForReturn(step))
+        .isPresent();
   }
 
   private boolean isNilReturn(PaperSource source) {

@@ -71,9 +71,7 @@ final class MeetingMailText {
         new MailItem.Link(
             "Please declare any interests, then read "
                 + (late ? "them" : "the pack")
-                + " ("
-                + Plural.count(pages, "page")
-                + ")",
+                + (pages == 0 ? "" : " (" + Plural.count(pages, "page") + ")"),
             path),
         APOLOGIES);
   }

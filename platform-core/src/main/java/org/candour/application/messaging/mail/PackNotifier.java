@@ -20,7 +20,7 @@ public record PackNotifier(MailEnqueuer context) {
    *
    * @param first the number of the first of those packs
    * @param last the number of the last
-   * @param pages their total number of pages
+   * @param pages their total number of pages; 0 if they are still being built
    */
   public void enqueue(
       Collection<PersonId> people, String body, String meeting, int first, int last, int pages) {

@@ -6,14 +6,21 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.candour.document.drawing.Drawing;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Kinship;
 import org.candour.engine.family.Relationship;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GenogramTest {
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 22);
@@ -112,6 +119,23 @@ class GenogramTest {
         + prefix
         + "related-to="
         + (to == 0 ? Family.SUBJECT : Family.relativeId(to));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2027-01-21,1 day,1d",
+    "2026-12-01,7 weeks,7w",
+    "2026-01-23,11 months,11m",
+    "2026-01-22,1,1"
+  })
+  void gives_the_age_of_a_baby_in_days_weeks_or_months(
+      LocalDate born, String age, String inSymbol) {
+    FamilyMember baby =
+        new FamilyMember(
+            "relative-1", Map.of(FamilyFields.BORN, new Value.Moment(new OnDate(born))));
+
+    assertThat(baby.ageOn(TODAY)).contains(age);
+    assertThat(baby.shortAgeOn(TODAY)).contains(inSymbol);
   }
 
   @Test

@@ -125,6 +125,10 @@ class MeetingPreparationTest {
 
     void createPack() {
       done(packs.make(manager, meeting));
+      build();
+    }
+
+    void build() {
       new PackPdfGenerator(panel.db().store(), cache, panel::now, STORAGE, new PackWorkTrigger())
           .run("node", true);
     }
@@ -159,7 +163,7 @@ class MeetingPreparationTest {
   }
 
   @Test
-  void suggests_that_the_referral_is_in_the_pack_once_it_is(TestStore db) {
+  void answers_for_the_sender_what_the_pack_shows(TestStore db) {
     PathwayQuestion question =
         new PathwayQuestion(
             new Field(
@@ -178,12 +182,13 @@ class MeetingPreparationTest {
             Optional.of(Prefill.REFERRAL_IN_PACK));
     Fixture at = new Fixture(db, Northshire.preparingMeetings(List.of(question)));
     done(at.record("request"));
-    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().suggested()).isEmpty();
+    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().openQuestions()).isEmpty();
 
-    at.createPack();
+    done(at.send(at.manager));
 
-    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().suggested())
-        .isEqualTo(Map.of("has-referral", true));
+    assertThat(at.casework.cases().view(at.manager, at.reference).orElseThrow().history())
+        .anyMatch(
+            entry -> new Value.YesNo(true).equals(entry.event().answers().get("has-referral")));
   }
 
   @Test
@@ -204,11 +209,10 @@ class MeetingPreparationTest {
   }
 
   @Test
-  void nothing_is_sent_without_a_pack_by_a_member_or_for_a_cancelled_meeting(TestStore db) {
+  void nothing_is_sent_by_a_member_or_for_a_cancelled_meeting(TestStore db) {
     Fixture at = new Fixture(db, Northshire.preparingMeetings());
     done(at.record("request"));
-    assertThat(at.send(at.manager)).isInstanceOf(Outcome.Refused.class);
-    at.createPack();
+
     assertThat(at.send(at.panel.user("director"))).isInstanceOf(Outcome.NotFound.class);
     at.cancel();
     assertThat(at.send(at.manager)).isInstanceOf(Outcome.Refused.class);
@@ -228,7 +232,6 @@ class MeetingPreparationTest {
                 at.reference,
                 new AccessCommand.DeclareConflict(new PersonId("nurse"), "An aunt."),
                 CommandOptions.now()));
-    at.createPack();
 
     PackDispatch sent = done(at.send(at.manager));
     assertThat(sent.status().sent()).contains(at.panel.now());
@@ -245,6 +248,7 @@ class MeetingPreparationTest {
               assertThat(mail.link().path()).endsWith(at.meeting.meeting(), "packs", "1");
               assertThat(mail.toString()).doesNotContain("Alex", at.reference);
             });
+    at.build();
     done(at.send(at.manager));
     assertThat(at.emailsAboutPapers()).isEmpty();
 

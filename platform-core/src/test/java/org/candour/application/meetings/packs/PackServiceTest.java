@@ -36,11 +36,15 @@ import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.document.pdf.Passage;
@@ -160,6 +164,26 @@ class PackServiceTest {
       return view;
     }
 
+    void sends() {
+      done(
+          service()
+              .send(
+                  panel.user("manager"),
+                  (PackTarget.OfMeeting) of,
+                  new PackCommand.SendPack(Map.of()),
+                  CommandOptions.now()));
+      runBackgroundWork();
+    }
+
+    void addsRelative(String name, String relationship) {
+      panel.onCase(
+          "manager",
+          reference,
+          new FamilyCommand.AddRelative(
+              Map.of(
+                  "name", new Value.Text(name), "relationship", new Value.Choice(relationship))));
+    }
+
     PackView seenBy(String person, int number) {
       return service().view(panel.user(person), of, number).orElseThrow();
     }
@@ -248,7 +272,7 @@ class PackServiceTest {
     Fixture ground = Fixture.on(db);
     ground.makes();
     PackView pack = ground.seenBy("manager", 1);
-    int page = ground.part("manager", "Return what you hold").place().first();
+    int page = ground.part("manager", "Return from Northshire Police").place().first();
 
     assertThat(frontSheet(pack))
         .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
@@ -303,8 +327,8 @@ class PackServiceTest {
         ground.service().view(ground.panel().user("clerk"), ground.of(), 1).isEmpty(),
         "an agency contact reads no pack");
     ground.grantsAccess("clerk");
-    Part returned = ground.part("manager", "Return what you hold");
-    assertEquals(returned.place(), ground.part("clerk", "Return what you hold").place());
+    Part returned = ground.part("manager", "Return from Northshire Police");
+    assertEquals(returned.place(), ground.part("clerk", "Return from Northshire Police").place());
     PackView clerk = ground.seenBy("clerk", 1);
     assertEquals(1, clerk.parts().stream().filter(part -> !part.shown()).count());
     assertTrue(clerk.file().isEmpty(), "the file of those who may read more is not theirs");
@@ -312,7 +336,7 @@ class PackServiceTest {
     assertFalse(all.contains("A fall."), all);
     assertFalse(all.contains("The referral"), all);
     int page = returned.place().first();
-    assertTrue(ground.text("clerk", 1, page, page).contains("Return what you hold"));
+    assertTrue(ground.text("clerk", 1, page, page).contains("Return from Northshire Police"));
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
   }
 
@@ -331,22 +355,57 @@ class PackServiceTest {
   }
 
   @Test
-  void stays_as_it_was_made_and_what_comes_later_is_a_supplement(TestStore db) throws IOException {
-    Fixture ground = Fixture.on(db);
+  void is_rebuilt_until_it_is_sent_and_what_comes_later_is_late_papers(TestStore db)
+      throws IOException {
+    Fixture inCase = Fixture.on(db);
+    PanelFixture panel = inCase.panel();
+    MeetingView booked =
+        done(
+            panel
+                .casework()
+                .meetings()
+                .call(
+                    panel.user("manager"),
+                    new NewMeetingCommand.CallMeeting(
+                        "panel", new AtInstant(PanelFixture.TEN), MeetingMode.IN_ROOM),
+                    new AgendaCommand.ListItem(inCase.reference(), "review-1", "what-next"),
+                    CommandOptions.now()));
+    PackTarget.OfMeeting meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
+    Fixture ground = new Fixture(panel, inCase.reference(), meeting);
     ground.makes();
-    assertInstanceOf(
-        Outcome.Refused.class, ground.service().make(ground.panel().user("manager"), ground.of()));
-    PackView before = ground.seenBy("manager", 1);
+    assertInstanceOf(Outcome.Refused.class, ground.service().make(panel.user("manager"), meeting));
+
+    ground.later(5).names("Ann Corrected");
+    assertThat(ground.later(6).makes().packs()).hasSize(1);
+    assertThat(ground.later(6).text("manager", 1, 1, 1)).contains("Ann Corrected");
+
+    ground.later(7).attaches("In time.pdf");
+    ground.later(8).sends();
+    PackView sent = ground.later(8).seenBy("manager", 1);
+    assertThat(sent.last()).isEqualTo(1);
+    assertThat(sent.parts()).extracting(Part::title).contains("In time.pdf");
+
     Fixture later = ground.later(10);
     later.attaches("Late.pdf");
+    later.sends();
+    assertEquals(sent.parts(), later.seenBy("manager", 1).parts());
     assertEquals(
-        1,
-        later.service().list(later.panel().user("manager"), later.of()).orElseThrow().newParts());
-    later.makes();
-    assertEquals(before.parts(), later.seenBy("manager", 1).parts());
-    PackView supplement = later.seenBy("manager", 2);
-    assertEquals(List.of("Late.pdf"), supplement.parts().stream().map(Part::title).toList());
+        List.of("Late.pdf"), later.seenBy("manager", 2).parts().stream().map(Part::title).toList());
     assertTrue(later.text("manager", 2, 1, 1).contains("Late papers 1, page 1 of"));
+  }
+
+  @Test
+  void has_the_genogram_as_it_was_when_the_pack_was_built(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.addsRelative("Maya Example", "mother");
+    ground.makes();
+    Fixture later = ground.later(5);
+    later.addsRelative("Finn Example", "father");
+
+    assertThat(later.part("manager", "Genogram").passages().toString())
+        .contains("Maya")
+        .doesNotContain("Finn");
+    assertEquals(List.of(), PdfChecker.findings(later.file("manager", 1)));
   }
 
   @Test
@@ -382,7 +441,7 @@ class PackServiceTest {
             .execute(later.user("officer"), ground.reference(), back, CommandOptions.now()));
     assertEquals(
         List.of(new Passage.Words("This was withdrawn after the pack was created.")),
-        ground.later(3).part("nurse", "Return what you hold").passages());
+        ground.later(3).part("nurse", "Return from Northshire Police").passages());
   }
 
   private static Optional<?> read(Fixture ground, ReturnLocator locator) {

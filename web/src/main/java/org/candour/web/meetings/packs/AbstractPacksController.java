@@ -11,6 +11,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackListView;
@@ -24,9 +25,11 @@ import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,9 @@ public abstract class AbstractPacksController extends AbstractController {
   @Inject PackService packs;
 
   abstract PackTarget target();
+
+  /** Returns the part of the page that sends the pack, if the user may. */
+  abstract Optional<SendPackPanel> sending(FormView form);
 
   @GET
   @Heavy
@@ -107,23 +113,38 @@ public abstract class AbstractPacksController extends AbstractController {
 
   /** Shows the list with any refusals, unless the user has to make their declarations first. */
   private Response listPage(List<Reason> refusals) {
-    PackListView view = packs.list(user(), target()).orElseThrow(NotFoundException::new);
+    PackListView view = openList();
     PackPageLayout layout = layout(view);
     if (!layout.declareFirst().isEmpty()) {
       return PageResponses.redirectTo(
           DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
     }
-    FormFlow flow =
-        FormFlow.of(
-            form ->
-                new FormPage(
-                    "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals)));
-    // The form has no fields, so the page states the refusals itself and has no error summary.
-    return refusals.isEmpty() ? flow.show() : flow.reject(FormData.empty(), List.of());
+    Optional<String> meetingPack = PacksPage.meetingPack(view);
+    if (view.packs().isEmpty() && meetingPack.isPresent()) {
+      return PageResponses.redirectTo(meetingPack.get());
+    }
+    return refusals.isEmpty()
+        ? listFlow(view).show()
+        : listFlow(view)
+            .reject(
+                FormData.empty(),
+                refusals.stream().map(reason -> FieldError.of(reason, "")).toList());
+  }
+
+  PackListView openList() {
+    return packs.list(user(), target()).orElseThrow(NotFoundException::new);
+  }
+
+  FormFlow listFlow(PackListView view) {
+    PackPageLayout layout = layout(view);
+    return FormFlow.of(
+        form ->
+            new FormPage(
+                "packs/packs.vm", layout.page(), PacksPage.of(view, layout, sending(form))));
   }
 
   private static PackPageLayout layout(PackListView view) {
-    return PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
+    return PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Pack");
   }
 
   private static PackPageLayout layout(PackView view) {

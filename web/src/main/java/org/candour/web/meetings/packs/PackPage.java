@@ -17,6 +17,7 @@ import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.Remark;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
+import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
 
 /**
@@ -58,11 +59,16 @@ public record PackPage(
   }
 
   /**
-   * A block of text or a table.
+   * A block of text, a table or a picture.
    *
    * @param page the number of the page that starts with it; empty if none does
    */
-  public record Block(String page, String question, String text, List<Table> table) {}
+  public record Block(
+      String page, String question, String text, List<Table> table, List<SafeHtml> picture) {
+    Block(String page, String question, String text, List<Table> table) {
+      this(page, question, text, table, List.of());
+    }
+  }
 
   public record Table(String name, List<String> heads, List<Row> rows) {}
 
@@ -206,6 +212,14 @@ public record PackPage(
                 answer.question(),
                 answer.text(),
                 List.of()));
+      } else if (passage instanceof Passage.Picture picture) {
+        blocks.add(
+            new Block(
+                pageBreakLabel(marks, from, first, number),
+                "",
+                "",
+                List.of(),
+                List.of(new SafeHtml(picture.drawing().toSvg()))));
       } else if (passage instanceof Passage.Table table) {
         List<Row> rows =
             IntStream.range(0, table.rows().size())

@@ -1,45 +1,54 @@
 package org.candour.web.meetings.packs;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.meetings.packs.PackCover;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.ReasonView;
+import org.candour.web.meetings.MeetingPage;
 
 /**
- * View model of the packs of a meeting or a review, with the button to create one.
+ * View model of the one page on which a pack is listed, prepared and sent.
  *
- * @param newPapers the number of papers added since the last pack
  * @param canCreate whether the user may create one
  * @param creating whether one is being built
- * @param unsent whether the user has yet to send the latest pack to the members
- * @param refusals the reasons why creating one was just refused
+ * @param meetingPack the URL of the meeting's pack, which takes over from a review's own; empty if
+ *     there is none
+ * @param sending what sending does; none unless the user may send a meeting's pack
  */
 public record PacksPage(
     String of,
     String address,
     List<Line> packs,
-    int newPapers,
     boolean canCreate,
     boolean creating,
-    boolean unsent,
-    List<ReasonView> refusals) {
+    String meetingPack,
+    List<SendPackPanel> sending) {
 
   public record Line(String name, String href, String message) {}
 
-  static PacksPage of(PackListView view, PackPageLayout layout, List<Reason> refusals) {
+  static PacksPage of(PackListView view, PackPageLayout layout, Optional<SendPackPanel> sending) {
     return new PacksPage(
         view.title(),
         layout.address(),
         view.packs().stream().map(pack -> line(pack, layout)).toList(),
-        view.newParts(),
         view.canCreate(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
-        layout.canSend()
-            && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),
-        ReasonView.of(refusals));
+        meetingPack(view).orElse(""),
+        sending.stream().toList());
+  }
+
+  /** Returns the URL of the pack of the review's latest meeting. */
+  static Optional<String> meetingPack(PackListView view) {
+    return view.inCase().stream()
+        .flatMap(inCase -> inCase.meetings().stream())
+        .filter(meeting -> meeting.review().equals(view.of().about()))
+        .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
+        .map(
+            meeting ->
+                MeetingPage.address(view.caller(), meeting.body(), meeting.meeting()) + "/packs");
   }
 
   private static Line line(PackListView.Line pack, PackPageLayout layout) {

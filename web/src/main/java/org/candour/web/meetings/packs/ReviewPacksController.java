@@ -4,9 +4,11 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import java.util.Optional;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.web.common.form.FormView;
 
-/** Lists, creates and shows the packs of a review. */
+/** The pack of a review. Once the review is on an agenda, this leads to the meeting's pack. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/packs")
 @Controller
 @RequestScoped
@@ -18,5 +20,10 @@ public class ReviewPacksController extends AbstractPacksController {
   @Override
   PackTarget target() {
     return new PackTarget.OfReview(reference, review);
+  }
+
+  @Override
+  Optional<SendPackPanel> sending(FormView form) {
+    return Optional.empty();
   }
 }

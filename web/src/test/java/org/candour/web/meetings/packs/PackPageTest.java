@@ -21,7 +21,6 @@ import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.Remark;
-import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;
@@ -133,7 +132,7 @@ class PackPageTest {
   }
 
   @Test
-  void is_listed_with_what_is_new_for_users_who_make_packs() {
+  void is_listed_and_can_be_updated_by_users_who_make_packs() {
     PackListView view =
         new PackListView(
             CASE.caller(),
@@ -146,13 +145,12 @@ class PackPageTest {
             true);
     PackPageLayout layout =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
-    Reason reason = Reason.integrity("pack", "Nothing has come.").withRemedy("Wait.");
+
     String page =
         TestPageRenderer.page(
-            "packs/packs.vm", layout.page(), PacksPage.of(view, layout, List.of(reason)));
+            "packs/packs.vm", layout.page(), PacksPage.of(view, layout, Optional.empty()));
     assertTrue(page.contains("12 pages. Created 14 January 2026"), page);
-    assertTrue(page.contains("Add late papers"), page);
-    assertTrue(page.contains("Nothing has come."), page);
+    assertTrue(page.contains("Update the pack"), page);
     assertFalse(page.contains("<b>"), page);
   }
 

@@ -15,35 +15,50 @@ import org.candour.web.common.form.FormView;
 import org.candour.web.meetings.MeetingPage;
 import org.junit.jupiter.api.Test;
 
-class SendPackPageTest {
+class SendPackPanelTest {
   private final CasePageFixture dudley =
       CasePageFixture.withStep("dudley", "pack-shared").advance();
   private final MeetingView meeting =
       dudley.meeting((Step.Decision) dudley.type.step("rapid-review").orElseThrow());
 
-  private String page(boolean allReturns) {
+  @Test
+  void names_a_missing_return_and_asks_only_what_the_pack_does_not_show() {
     PackDispatch dispatch =
         new PackDispatch(
             meeting,
-            new PackStatus(1, Optional.empty()),
+            PackStatus.NONE,
             List.of(),
             List.of(
                 new PackDispatch.Task(
                     "T-2026-0001", "review-1", "pack-shared", "Send", Optional.empty())),
             dudley.type.step("pack-shared").orElseThrow().questions(),
-            Map.of("returns", allReturns),
-            0);
-    return TestPageRenderer.page(
-        "packs/send.vm",
-        MeetingPage.subpage(dudley.caller(), meeting, "Send the pack"),
-        SendPackPage.of(dispatch, false, FormView.empty()));
-  }
+            Map.of("referral-form", true, "returns", false),
+            1,
+            new PackDispatch.Contents(
+                1,
+                List.of(new PackDispatch.Paper("", "The referral")),
+                List.of("Oast Lane Surgery"),
+                false));
 
-  @Test
-  void links_to_attaching_a_document_and_asks_why_if_something_is_missing() {
-    assertThat(page(true))
-        .contains("/cases/T-2026-0001/files#attach")
-        .doesNotContain("name=\"why\"");
-    assertThat(page(false)).contains("name=\"why\"");
+    String page =
+        TestPageRenderer.page(
+            "packs/packs.vm",
+            MeetingPage.subpage(dudley.caller(), meeting, "Pack"),
+            new PacksPage(
+                "Panel",
+                "/packs",
+                List.of(),
+                true,
+                false,
+                "",
+                List.of(SendPackPanel.of(dispatch, false, FormView.empty()))));
+
+    assertThat(page)
+        .contains(
+            "The referral",
+            "Oast Lane Surgery",
+            "name=\"answer-notification\"",
+            "/cases/T-2026-0001/files#attach")
+        .doesNotContain("answer-returns", "answer-referral-form", "name=\"why\"");
   }
 }

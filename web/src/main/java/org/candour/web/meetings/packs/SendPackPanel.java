@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.packs.PackDispatch;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -16,30 +15,30 @@ import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.MeetingTaskLinks;
 
 /**
- * View model of the page on which the business unit checks and sends a meeting's pack.
+ * What the business unit checks before it sends a meeting's pack.
  *
- * @param packsUrl the URL of the meeting's packs
- * @param sent when the latest pack was sent; empty if it has not been
- * @param omitted the number of papers added since the last pack was created
+ * @param papers what has yet to be sent
+ * @param late whether they follow an earlier pack
+ * @param repeat whether everything has been sent already
+ * @param previewUrl the URL of those papers; empty if they have to be built first
  * @param emailed the names of the recipients who will be emailed
  * @param notEmailed the names of the other recipients
- * @param prefilled whether any answer is suggested from the contents of the pack
- * @param asksWhy whether to ask why the procedure is not followed, as when a paper is missing
+ * @param questions the policy's questions that the pack itself does not answer
+ * @param asksWhy whether to ask why the procedure is not followed
  */
-public record SendPackPage(
-    String meeting,
+public record SendPackPanel(
     String meetingUrl,
-    String packsUrl,
     boolean cancelled,
-    int packs,
-    String sent,
-    int omitted,
+    List<PackDispatch.Paper> papers,
+    boolean late,
+    boolean repeat,
+    List<String> missingReturns,
+    String previewUrl,
     boolean emailEnabled,
     List<String> emailed,
     List<String> notEmailed,
     List<Task> tasks,
     List<Question> questions,
-    boolean prefilled,
     boolean asksWhy) {
   /**
    * A task of sending the papers.
@@ -54,7 +53,7 @@ public record SendPackPage(
     }
   }
 
-  static SendPackPage of(PackDispatch dispatch, boolean emailEnabled, FormView form) {
+  static SendPackPanel of(PackDispatch dispatch, boolean emailEnabled, FormView form) {
     Caller caller = dispatch.meeting().caller();
     MeetingStatus meeting = dispatch.meeting().status();
     String meetingUrl = MeetingPage.address(caller, meeting.body(), meeting.meeting());
@@ -64,23 +63,39 @@ public record SendPackPage(
                 Collectors.partitioningBy(
                     to -> emailEnabled && to.hasEmail(),
                     Collectors.mapping(PackDispatch.Recipient::name, Collectors.toList())));
-    return new SendPackPage(
-        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
+    PackDispatch.Contents contents = dispatch.contents();
+    boolean pending = !contents.papers().isEmpty();
+    return new SendPackPanel(
         meetingUrl,
-        meetingUrl + "/packs",
         meeting.cancelled(),
-        dispatch.status().packs(),
-        dispatch.status().sent().map(LondonTime::format).orElse(""),
-        dispatch.omitted(),
+        contents.papers(),
+        pending && contents.number() > 1,
+        !pending && dispatch.status().sent().isPresent(),
+        contents.missingReturns(),
+        pending && contents.built() ? meetingUrl + "/packs/" + contents.number() : "",
         emailEnabled,
         byEmail.getOrDefault(true, List.of()),
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
-        dispatch.questions().stream()
+        dispatch.openQuestions().stream()
             .map(question -> Question.of(question, form.data(), form.errors()))
             .toList(),
-        !dispatch.suggested().isEmpty(),
-        form.asksWhy() || dispatch.suggested().containsValue(false));
+        form.asksWhy() || dispatch.needsReason());
+  }
+
+  /** Whether the papers belong to several cases or items, so that each must say which. */
+  public boolean namesGroups() {
+    return papers.stream()
+            .map(PackDispatch.Paper::group)
+            .filter(group -> !group.isEmpty())
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  public String button() {
+    String what = late ? "the late papers" : "the pack";
+    return emailed.isEmpty() ? "Mark " + what + " as sent" : "Send " + what;
   }
 
   private static Task task(PackDispatch.Task task, Caller caller) {
