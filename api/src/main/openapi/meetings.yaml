@@ -18,10 +18,10 @@ paths:
     post:
       operationId: makePackOfReview
       tags: [cases]
-      summary: Create a pack, or a supplement with the papers added since the last one
+      summary: Create or rebuild the pack, or add late papers to one that has been sent
       description: |
         Business unit only. The pack is generated in the background within seconds: poll it until `pages` is not 0.
-        Refused if nothing has been added since the last pack.
+        A pack that has not been sent is rebuilt under the same number. Refused if nothing has changed.
       responses:
         "201":
           description: All packs. `Location` is the URL of the new one.
@@ -535,10 +535,10 @@ paths:
     post:
       operationId: makePackOfMeeting
       tags: [meetings]
-      summary: Create a pack, or a supplement with the papers added since the last one
+      summary: Create or rebuild the pack, or add late papers to one that has been sent
       description: |
         Business unit only. The pack is generated in the background within seconds: poll it until `pages` is not 0.
-        Refused if nothing has been added since the last pack.
+        A pack that has not been sent is rebuilt under the same number. Refused if nothing has changed.
       responses:
         "201":
           description: All packs. `Location` is the URL of the new one.
@@ -587,8 +587,9 @@ paths:
       tags: [meetings]
       summary: Send a meeting's pack to its members
       description: >
-        For the business unit. Emails each recipient a link, once for each pack, and completes the steps marked
-        `done by sending papers`. Refused until a pack is ready, and for a cancelled meeting.
+        For the business unit. Brings the pack up to date, emails each recipient a link, once for each pack, and
+        completes the steps marked `done by sending papers`. A question that the pack itself answers can be left out.
+        Refused if there are no papers, and for a cancelled meeting.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1110,6 +1111,7 @@ components:
             answers: { $ref: "#/components/schemas/AnswerMap" }
             votes: { type: array, items: { $ref: "#/components/schemas/Vote" } }
             adopts: { type: integer, format: int64, minimum: 1, description: The sequence number of an earlier report that had no effect and that this decision adopts. }
+            dissentReasons: { type: string, maxLength: 20000, description: The reasons of those who voted against. }
     DisagreeOnItem:
       description: |
         Records that the body cannot agree on an item, and escalates it: from the decision makers to the first level,
@@ -1155,7 +1157,7 @@ components:
     PackDispatch:
       x-record: org.candour.api.meetings.packs.PackDispatchResponse
       properties:
-        packs: { description: "The number of finished packs, counting supplements." }
+        packs: { description: "The number of packs that are finished or sent, counting supplements." }
         sent: { description: When the latest pack was sent. }
         omitted: { description: The number of papers added since the last pack was created. }
         asks: { description: The ids of the questions to answer when sending. }

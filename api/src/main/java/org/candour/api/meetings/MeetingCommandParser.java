@@ -1,5 +1,6 @@
 package org.candour.api.meetings;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +19,9 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 
@@ -153,10 +156,14 @@ public final class MeetingCommandParser {
   }
 
   private static MeetingCommand decideItem(JsonRequest json, Framework framework) {
+    Map<String, Value> answers =
+        new HashMap<>(FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"));
+    json.optionalNarrative("dissentReasons")
+        .ifPresent(reasons -> answers.put(DecisionEvent.DISSENT, new Value.Text(reasons)));
     return new AgendaCommand.DecideItem(
         json.text("item"),
         json.text("option"),
-        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"),
+        answers,
         votes(json),
         json.optionalSequenceNumber("adopts"));
   }

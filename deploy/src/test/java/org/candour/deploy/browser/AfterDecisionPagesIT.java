@@ -98,8 +98,7 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
         meeting + "/add-item",
         meeting + "/public",
         item,
-        item + "/motion",
-        item + "/action",
+        
         item + "/papers");
   }
 

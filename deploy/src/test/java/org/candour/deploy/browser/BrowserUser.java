@@ -174,20 +174,12 @@ public record BrowserUser(Page page, String partnership) {
     assertShows("Your changes have been recorded");
   }
 
-  /**
-   * Records, from the meeting page, the declarations of every attendee who has yet to make theirs.
-   */
+  /** Ticks, on the meeting's page, every attendee who has yet to make their declarations. */
   public void recordsDeclarations(String meeting) {
     page.navigate(meeting);
-    Locator links = page.locator("main a[href*='/declare?']");
-    while (links.count() > 0) {
-      page.locator("summary:has-text('Declarations of interest outstanding')").click();
-      links.first().click();
-      assertShows("Record a declaration by");
-      page.locator("input[name='declarations']").all().forEach(box -> box.check(FORCED));
-      press("Confirm and continue");
-      assertShows("Meeting details");
-    }
+    page.locator("input[name='declared']").all().forEach(box -> box.check(FORCED));
+    press("Save attendance");
+    assertShows("Attendance has been saved");
   }
 
   /** Starts a policy draft, setting aside any that is already open. */
@@ -266,37 +258,25 @@ public record BrowserUser(Page page, String partnership) {
     assertShows("Attendance has been saved");
   }
 
-  /**
-   * Gives the chair to the first person that the page lists as eligible to chair the whole meeting.
-   */
+  /** Gives the chair to the first person to whom the page offers it. */
   public void assignsChair(String meeting) {
     page.navigate(meeting);
-    page.locator(".govuk-radios__item:has-text('Can chair every item') input[name='chair']")
-        .first()
-        .check(FORCED);
-    press("Save the chair");
-    assertShows("is recorded as chairing");
+    page.locator("input[name='chair']").first().check(FORCED);
+    press("Save attendance");
+    assertShows("Attendance has been saved");
   }
 
-  /** Opens the decision on the last item with this option. */
+  /** Selects this outcome for the next case on the agenda. */
   public void decides(String meeting, String option) {
     page.navigate(meeting);
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Record the decision"))
-        .last()
-        .click();
     answer("option", option);
-    press("Continue");
   }
 
-  /** Records a disagreement on the last item. */
+  /** Records a disagreement on the next case on the agenda. */
   public void disagrees(String meeting) {
     page.navigate(meeting);
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Record the decision"))
-        .last()
-        .click();
-    page.getByText("Record a disagreement").click();
     answer("reason", "One of us sees it differently.");
-    press("Record the disagreement");
+    press("Record a disagreement");
     assertShows("The disagreement has been recorded");
   }
 

@@ -131,14 +131,14 @@ class CorrectionsIT extends BrowserTest {
         v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
     v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     v.arrive(v.schedulesMeeting(aCase, "rapid-review"), "marie-lennox");
-    page.locator("summary:has-text('Remove a person recorded by mistake')").click();
+    page.locator("summary:has-text('Correct a mistake')").click();
     page.locator("a:has-text('Withdraw the arrival of Marie Lennox')").first().click();
     v.assertShows("Withdraw this arrival?");
     assertAccessible(page);
     screenshot(page, "withdraw-arrival");
     v.press("Withdraw the arrival");
     v.assertShows("The arrival has been withdrawn");
-    assertEquals("away", page.locator("[name='where-marie-lennox']:checked").getAttribute("value"));
+    assertEquals("away", page.locator("[name='where-marie-lennox']").inputValue());
   }
 
   @Test

@@ -74,9 +74,8 @@ class MeetingChangesIT extends BrowserTest {
     screenshot(page, "meeting-move");
     starts(v, today, "0:01", "Reschedule the meeting");
     v.assertShows("The meeting has been rescheduled");
-    page.getByText("report what happened").first().click();
-    v.press("Continue");
-    v.assertShows("Choose what is decided");
+    v.press("Record the decision");
+ v.assertShows("Select the outcome");
     screenshot(page, "decision-without-an-option");
 
     page.navigate(meeting + "/call-off");
@@ -107,10 +106,7 @@ class MeetingChangesIT extends BrowserTest {
     assertThat(page.navigate(steps + "meeting-date-set/do").status()).isEqualTo(404);
 
     page.navigate(steps + "pack-shared/do");
-    v.press("Create the pack");
-    Polling.until(
-        "the pack is built",
-        () -> page.navigate(meeting + "/packs/send").text().contains("Mark the pack as sent"));
+    assertThat(page.url()).isEqualTo(meeting + "/packs");
     v.assertShows("members will not be emailed");
     v.answersTheRest();
     v.press("Mark the pack as sent");

@@ -324,12 +324,10 @@ class PagesIT extends BrowserTest {
     v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     page.navigate(v.schedulesMeeting(aCase, "rapid-review"));
     screenshot(page, "meeting-before");
-    page.locator("input[name^=where-][value=room]")
-        .first()
-        .check(new Locator.CheckOptions().setForce(true));
+    page.locator("select[name^=where-]").first().selectOption("room");
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Save attendance")).click();
     page.waitForURL("**?done=attendance");
-    assertTrue(page.locator(".app-seat--taken").count() > 0, page.content());
+    assertTrue(page.locator(".app-quorum--short").count() > 0, page.content());
     assertAccessible(page);
     screenshot(page, "meeting");
   }

@@ -51,12 +51,9 @@ class ReferralToDecisionIT extends BrowserTest {
     String meeting = v.schedulesMeeting(aCase, "rapid-review");
     v.arrive(meeting, "marie-lennox", "jo-stanton");
     v.assertShows("Not quorate");
-    v.assertShows("You cannot record a decision until the meeting is quorate");
     assertAccessible(page);
-    String item = page.locator("a:has-text('report what happened')").last().getAttribute("href");
-    page.navigate(item.replace("basis=report", "option=cspr"));
+ v.decides(meeting, "cspr");
     v.answersTheRest();
-    v.press("Continue");
     v.press("Record the decision");
     assertTrue(page.title().startsWith("Error: "), page.title());
     v.assertShows("Rule DU-C-01");
@@ -66,7 +63,6 @@ class ReferralToDecisionIT extends BrowserTest {
     v.arrive(meeting, "neil-carver");
     v.decides(meeting, "cspr");
     v.answersTheRest();
-    v.press("Continue");
     v.press("Record the decision");
     v.assertShows("The decision has been recorded");
 
@@ -102,8 +98,8 @@ class ReferralToDecisionIT extends BrowserTest {
     String meeting = v.schedulesMeeting(aCase, "decision");
     v.recordsDeclarations(meeting);
     v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
-    v.assertShows("Quorum is not set in the policy");
-    v.assertShows("No chair is recorded for this meeting");
+    v.assertShows("Your policy sets no quorum");
+    
     v.assignsChair(meeting);
     assertFitsScreen(page);
     screenshot(page, "meeting-narrow");
@@ -111,7 +107,6 @@ class ReferralToDecisionIT extends BrowserTest {
     v.answersTheRest();
     v.allVoteFor();
     assertFitsScreen(page);
-    v.press("Continue");
     v.press("Record the decision");
     v.assertShows("The decision has been recorded");
     page.navigate(aCase);
@@ -141,11 +136,10 @@ class ReferralToDecisionIT extends BrowserTest {
     v.signInAs("Ben Yardley");
     String meeting = v.schedulesMeeting(aCase, "panel-decision");
     v.arrive(meeting, "fiona-grant", "alan-dixon", "sadia-rahman");
-    v.assertShows("Quorum is not set in the policy");
+    v.assertShows("Your policy sets no quorum");
     v.assignsChair(meeting);
     v.decides(meeting, "malr");
     v.answersTheRest();
-    v.press("Continue");
     v.press("Record the decision");
     v.assertShows("The decision has been recorded");
     page.navigate(aCase);

@@ -45,7 +45,6 @@ class ReportIT extends BrowserTest {
     user.arrive(meeting, "marie-lennox", "jo-stanton", "neil-carver");
     user.decides(meeting, "none");
     user.answersTheRest();
-    user.press("Continue");
     user.press("Record the decision");
     user.assertShows("The decision has been recorded");
     return url;

@@ -238,7 +238,7 @@ class AttacksIT extends AbstractHttpTestCase {
             decided.aCase() + "/history/2/correct?field=why-refer",
             decided.meeting(),
             decided.item(),
-            decided.item() + "/disagree",
+            
             "/p/dudley/cases",
             "/p/dudley/work",
             "/p/dudley/meetings")) {
@@ -271,8 +271,7 @@ class AttacksIT extends AbstractHttpTestCase {
             aCase + "/reviews/review-1/agencies",
             aCase + "/history/2/correct",
             "/p/mk-together/meetings/call",
-            item,
-            item + "/disagree")) {
+            item)) {
       List<String> fields = new ArrayList<>(List.of("basis", PLAIN, "why", PLAIN, "stage", "send"));
       for (String name : fieldNames(team.get(form))) {
         fields.addAll(List.of(name, PLAIN));
@@ -438,7 +437,7 @@ class AttacksIT extends AbstractHttpTestCase {
         DecidedCasePages.in(RawHttpUser.signedIn(baseUrl(), "angela-dunn"), marked);
     team.get(item);
     List.of(
-            team.post(item + "/disagree", "reason", marked),
+            team.post(item, "do", "disagree", "reason", marked),
             team.post(aCase + "/facts", "fact-died", marked, "why", marked),
             team.post(aCase + "/history/2/correct", "field", marked),
             team.postBody(aCase + "/facts", "fact-died=" + marked + "%zz"),

@@ -281,7 +281,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     assertSays(
         428,
         "could not check whether this page was up to date",
-        team.post(itemOf(team, at) + "/disagree", "reason", "I do not agree."));
+        team.post(itemOf(team, at), "do", "disagree", "reason", "I do not agree."));
   }
 
   @Test
@@ -379,7 +379,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     String page = decided.meeting();
     dudley.get(page);
     RawHttpResponse saved =
-        dudley.post(page + "/attendance", "basis", "report", "where-marie-lennox", "room");
+        dudley.post(page + "/attendance", "from-start", "yes", "where-marie-lennox", "room");
     assertEquals(303, saved.status(), saved::toString);
     String journal =
         dudley

@@ -140,7 +140,7 @@ class SameRulesIT extends AbstractHttpTestCase {
         record + "/access/entries",
         "{'do': 'declare', 'person': 'joanna-reeve', 'declarations': ['no-conflict', 'confidentiality']}");
     Supplier<RawHttpResponse> form =
-        () -> unit.post(page(meeting) + "/items/" + item, "option", "none", "stage", "check");
+        () -> unit.post(page(meeting) + "/items/" + item, "option", "none", "do", "decide");
     Function<String, RawHttpResponse> decide =
         entry(unit, meeting, "{'do': 'decide-item', 'item': '" + item + "', 'option': 'none'}");
     return List.of(
@@ -165,7 +165,7 @@ class SameRulesIT extends AbstractHttpTestCase {
         new Refusal(
             "before taking the chair",
             Binds.CURRENT_VERSION,
-            () -> unit.post(page(meeting) + "/chair", "chair", "amara-cole"),
+            () -> unit.post(page(meeting) + "/attendance", "chair", "amara-cole"),
             entry(unit, meeting, "{'do': 'take-chair', 'person': 'amara-cole'}")));
   }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.deploy.launch.TestClock;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
@@ -112,16 +113,16 @@ class StaleFormsIT extends AbstractHttpTestCase {
   }
 
   private RawHttpResponse submit(FormElement form, Map<String, String> changes) {
-    Map<String, String> fields = values(form);
-    fields.putAll(changes);
+    // A name can have several values, and a browser also sends the button that is pressed.
+    Stream<Map.Entry<String, String>> untouched =
+        Stream.concat(
+                form.formData().stream().map(field -> Map.entry(field.key(), field.value())),
+                form.select("button[value=attendance]").stream().limit(1).map(button -> Map.entry(button.attr("name"), button.val())))
+            .filter(field -> !changes.containsKey(field.getKey()));
     return unit.postBody(
         form.attr("action"),
-        fields.entrySet().stream()
-            .map(
-                field ->
-                    field.getKey()
-                        + "="
-                        + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+        Stream.concat(untouched, changes.entrySet().stream())
+            .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&")));
   }
 }

@@ -149,8 +149,8 @@ class BusinessManagerIT extends AbstractUserStory {
   private void createsThePack(StoryUser grace, String meeting) throws IOException {
     grace.opens(meeting);
     job("Prepare a meeting");
-    grace.follows("Pack for this meeting");
-    grace.presses("Create the pack");
+    grace.follows("Prepare the pack");
+ grace.presses("Read it before you send it");
     grace.waitsFor("Download the PDF");
     job("");
     String pack = read(grace.downloads("Download the PDF"));
@@ -161,7 +161,7 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void sendsThePack(StoryUser grace, String meeting) throws Exception {
     job("Send the pack");
-    grace.follows("Send the pack");
+    grace.follows("Continue to send it");
     grace.reads("We will email a link to", "Susan Bright");
     grace.presses("Send the pack");
     grace.reads("The pack has been sent");
@@ -177,23 +177,18 @@ class BusinessManagerIT extends AbstractUserStory {
       grace.answers("where-" + person, "room");
     }
     grace.presses("Save attendance");
-    grace.reads("Attendance has been saved", "Quorum is not set in the policy");
-    grace.presses("Record the decision");
-    grace.answers("option", "lcspr");
-    grace.presses("Continue");
-    isToldWhatIsMissing(grace);
+    grace.reads("Attendance has been saved", "Your policy sets no quorum");
+ grace.answers("option", "lcspr"); isToldWhatIsMissing(grace);
     job("Hold it");
     grace.untracked().answersTheRest();
     grace.untracked().allVoteFor();
-    grace.presses("Continue");
     grace.presses("Record the decision");
     grace.reads("The decision has been recorded");
   }
 
   private void isToldWhatIsMissing(StoryUser grace) {
     job("");
-    grace.presses("Continue");
-    Page page = grace.page();
+    grace.presses("Record the decision"); Page page = grace.page();
     assertTrue(page.title().startsWith("Error: "), page.title());
     grace.reads("Rule MK-G-06", "Rule MK-I-08");
     String rule = ".app-rule:has-text('MK-G-06')";
@@ -202,7 +197,7 @@ class BusinessManagerIT extends AbstractUserStory {
   }
 
   private void writesTheMinutes(StoryUser grace) {
-    grace.follows("Minutes of this meeting");
+    grace.follows("Minutes");
     grace.followsTo("/parts/other-business");
     grace.answers("text", "The ward is thanked.");
     grace.presses("Save");

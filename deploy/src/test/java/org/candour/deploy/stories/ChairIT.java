@@ -71,7 +71,7 @@ class ChairIT extends AbstractUserStory {
   private static void seesWhoIsMissing(StoryUser karen, String meeting) {
     karen.goesTo("Meetings");
     karen.followsTo(path(meeting));
-    karen.reads("before the decision");
+    karen.reads("Attendance has not been saved yet");
     for (String person :
         new String[] {"david-oyelaran", "susan-bright", "karen-shaw", "priya-nair"}) {
       karen.answers("where-" + person, "room");
@@ -81,22 +81,18 @@ class ChairIT extends AbstractUserStory {
   }
 
   private static void takesTheChair(StoryUser karen) {
-    karen.reads("Can chair every item on this agenda", "Cannot chair any item on this agenda");
+    assertEquals(0, karen.page().locator("[name='chair'][value='priya-nair']").count());
     karen.answers("chair", "karen-shaw");
-    karen.presses("Save the chair");
-    karen.reads("Karen Shaw is recorded as chairing");
+    karen.presses("Save attendance");
+    karen.reads("Attendance has been saved");
   }
 
   private static void decidesOnceItIsQuorate(StoryUser karen) {
-    karen.reads("You cannot record a decision until the meeting is quorate", "Rule MK-C-01");
     karen.answers("where-colin-west", "online");
     karen.presses("Save attendance");
-    karen.presses("Record the decision");
     karen.answers("option", "nfa");
-    karen.presses("Continue");
-    karen.reads("This decision settles the disagreement");
+    karen.reads("Quorate for item", "This decision settles the disagreement");
     karen.untracked().answersTheRest();
-    karen.presses("Continue");
     karen.presses("Record the decision");
     karen.reads("The decision has been recorded");
   }
@@ -148,7 +144,7 @@ class ChairIT extends AbstractUserStory {
     grace.assertShows("Disagreement settled: No further action");
     grace.assertShows("MK Together Safeguarding Partnership, with");
     grace.page().navigate(meeting);
-    grace.page().locator("summary:has-text('Remove a person recorded by mistake')").click();
+    grace.page().locator("summary:has-text('Correct a mistake')").click();
     grace.page().locator("a:has-text('Withdraw the arrival of Colin West')").first().click();
     grace.press("Withdraw the arrival");
     grace.page().navigate(aCase + "/steps");

@@ -61,14 +61,14 @@ class PanelMemberIT extends AbstractUserStory {
 
   private static void packed(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/packs");
-    grace.press("Create the pack");
-    grace.assertShows("pack");
+    grace.press("Send the pack");
+ grace.assertShows("The pack has been sent");
   }
 
   private void readsThePack(StoryUser susan) throws IOException {
     job("Read the papers");
-    susan.follows("Pack for this meeting");
-    susan.follows("The pack");
+    susan.opens(susan.url());
+ susan.followsTo("/packs/1");
     susan.waitsFor("Contents");
     susan.reads("What information does your agency hold?", "Invented words.");
     job("");

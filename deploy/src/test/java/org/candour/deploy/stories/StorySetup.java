@@ -41,7 +41,6 @@ final class StorySetup {
     unit.decides(meeting, option);
     unit.answersTheRest();
     unit.allVoteFor();
-    unit.press("Continue");
     unit.press("Record the decision");
     unit.assertShows("The decision has been recorded");
   }

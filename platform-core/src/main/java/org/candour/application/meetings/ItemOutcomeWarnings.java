@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.meetings.MeetingStatus;
@@ -41,13 +44,30 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
       return List.of(
           "This case was closed because it was opened by mistake, so there is nothing to decide.");
     }
+    return lastOutcome(item, file).map(known -> warnings(known, file)).orElse(List.of());
+  }
+
+  /** Returns the breaches of rules that leave an item's last outcome without effect. */
+  List<Reason> breaches(String itemId) {
+    ItemStanding item = meeting.item(itemId).orElseThrow();
+    return lastOutcome(item, request.data().cases().load(item.caseId(), request.now())).stream()
+        .flatMap(known -> known.entry().verdict().marks().stream())
+        .filter(flag -> flag.kind() == EntryFlag.Kind.BREACH)
+        .map(this::asReason)
+        .toList();
+  }
+
+  private Reason asReason(EntryFlag flag) {
+    Optional<Rule> rule = flag.rule().map(request.caller().framework().rulebook().rules()::get);
+    return new Reason(Reason.Kind.RULE, flag.says(), Optional.empty(), rule, Optional.empty());
+  }
+
+  private Optional<KnownEntry> lastOutcome(ItemStanding item, LoadedCase file) {
     return file.caseFile().journal().known().stream()
         .filter(
             known ->
                 known.event().basedOnSitting().filter(sitting -> isOf(item, sitting)).isPresent())
-        .reduce((first, second) -> second)
-        .map(known -> warnings(known, file))
-        .orElse(List.of());
+        .reduce((first, second) -> second);
   }
 
   private boolean isOf(ItemStanding item, Sitting sitting) {

@@ -23,6 +23,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -92,6 +93,34 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         context -> apply(context, body, meeting, command),
+        () -> view(user, body, meeting));
+  }
+
+  /**
+   * Records a decision, but refuses one that breaks a rule even if it is entered after the meeting.
+   * {@link #execute} would store that as a report with no effect.
+   */
+  public Outcome<MeetingView> decide(
+      TenantUser user,
+      String body,
+      String meeting,
+      AgendaCommand.DecideItem command,
+      CommandOptions options) {
+    return runner.onMeeting(
+        user,
+        body,
+        meeting,
+        command,
+        options,
+        context -> {
+          MeetingView view = apply(context, body, meeting, command);
+          List<Reason> breaches =
+              new ItemOutcomeWarnings(context.request(), view.status()).breaches(command.item());
+          if (!breaches.isEmpty()) {
+            throw RollbackException.refused(breaches);
+          }
+          return view;
+        },
         () -> view(user, body, meeting));
   }
 

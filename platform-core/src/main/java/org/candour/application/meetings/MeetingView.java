@@ -1,16 +1,21 @@
 package org.candour.application.meetings;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingDetails;
@@ -42,6 +47,7 @@ public record MeetingView(
     Optional<String> closed,
     List<Invitee> expected,
     MeetingDetails details,
+    GeneralRules general,
     Permissions permissions) {
   public MeetingView {
     expected = List.copyOf(expected);
@@ -52,12 +58,24 @@ public record MeetingView(
    *
    * @param byCase their labels, by case id
    * @param byItem the same by item id, because a case can have several items
+   * @param subjects the name of the person whom an item is about, by item id, if the viewer may see
+   *     it
    * @param outcomeWarnings why a recorded outcome cannot be relied on, by item id
    */
   public record CaseItems(
       Map<String, CaseLabel> byCase,
       Map<String, CaseLabel> byItem,
+      Map<String, String> subjects,
       Map<String, List<String>> outcomeWarnings) {}
+
+  /**
+   * How the meeting stands under the body's general rules, apart from any item.
+   *
+   * @param designatedChair the person due to chair, if the framework points to exactly one
+   * @param mayChair those present who may chair
+   */
+  public record GeneralRules(
+      QuorumVerdict quorum, Optional<PersonId> designatedChair, List<PersonId> mayChair) {}
 
   /**
    * What the viewer may do.
@@ -111,6 +129,26 @@ public record MeetingView(
   /** Whether the day of the meeting has ended. */
   public boolean isOver(Instant now) {
     return !now.isBefore(LondonTime.endOf(status.startsAt().day()));
+  }
+
+  /**
+   * Returns when a change to a person's attendance takes effect if it is entered afterwards: at the
+   * start of the meeting, or after whatever is already recorded about them.
+   */
+  public EventTime timeOfCorrection(PersonId person, boolean takesChair) {
+    Stream<EventTime> recorded =
+        history.stream()
+            .filter(
+                entry ->
+                    (takesChair && entry.event() instanceof AttendanceEvent.ChairTaken)
+                        || (entry.event() instanceof AttendanceEvent.Arrived arrived
+                            && arrived.person().equals(person))
+                        || (entry.event() instanceof AttendanceEvent.Departed departed
+                            && departed.person().equals(person)))
+            .map(entry -> entry.metadata().happened());
+    return Stream.concat(Stream.of(status.startsAt()), recorded)
+        .max(Comparator.comparing(EventTime::start))
+        .orElseThrow();
   }
 
   /** Returns the label of each case on the agenda, by case id. */

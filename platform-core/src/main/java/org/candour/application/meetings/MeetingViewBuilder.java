@@ -47,6 +47,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingDetails;
@@ -175,7 +176,11 @@ record MeetingViewBuilder(RequestContext request) {
         status,
         body.seats(),
         candidates(framework, body, status, bodyFile, names),
-        new MeetingView.CaseItems(byCase, labels, new ItemOutcomeWarnings(request, status).all()),
+        new MeetingView.CaseItems(
+            byCase,
+            labels,
+            subjects(status, bodyFile),
+            new ItemOutcomeWarnings(request, status).all()),
         names,
         new BodyVisibility(request.person(), administers(status))
             .history(journal.entries(), entry -> isVisible(entry, status)),
@@ -186,7 +191,29 @@ record MeetingViewBuilder(RequestContext request) {
         expected.isEmpty() && !administers(status)
             ? MeetingDetails.NONE
             : MeetingDetails.of(status.meeting(), journal.entries()),
+        general(status, bodyFile),
         new MeetingView.Permissions(administers(status), canChange(status, bodyFile), files));
+  }
+
+  private MeetingView.GeneralRules general(MeetingStatus status, BodyFile bodyFile) {
+    BusinessSitting general = BusinessSitting.general(bodyFile, status, request.now());
+    return new MeetingView.GeneralRules(
+        general.quorum().verdict(),
+        general.chair().designated(bodyFile.appointments(), status.startsAt().day()),
+        general.chair().eligibleChairs(general.sitting()));
+  }
+
+  private Map<String, String> subjects(MeetingStatus status, BodyFile bodyFile) {
+    Map<String, String> subjects = new LinkedHashMap<>();
+    for (ItemStanding item : status.items()) {
+      BodyFile.CaseSummary summary = bodyFile.cases().get(item.caseId());
+      if (summary != null && request.reads(item.caseId(), item.review()) && declared(item)) {
+        CaseSubject.of(summary.facts()).names().stream()
+            .findFirst()
+            .ifPresent(name -> subjects.put(item.item(), name));
+      }
+    }
+    return subjects;
   }
 
   /** Returns whether the engine would accept a cancellation from the caller now. */

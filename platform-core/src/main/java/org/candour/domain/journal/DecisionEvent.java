@@ -9,6 +9,10 @@ import org.candour.domain.storage.Stored;
 
 /** An event about a decision, its endorsement or a disagreement over it. */
 public sealed interface DecisionEvent extends StepEvent {
+
+  /** The answer key for the reasons of those who voted against a decision at a meeting. */
+  String DISSENT = "dissent-reasons";
+
   /**
    * A decision was made.
    *

@@ -61,7 +61,7 @@ final class DecisionValidator {
     ReferralValidator.AnswerSetValidator.validate(
         step.items().toValidate(step.questions(), decisionMade.answers()),
         decisionMade.option(),
-        decisionMade.answers(),
+        DissentValidator.validate(decisionMade, result),
         context.assessment().facts(),
         result);
     decisionMade

@@ -118,7 +118,7 @@ final class EndorsementValidator {
     ReferralValidator.AnswerSetValidator.validate(
         step.questions(),
         endorsementGiven.outcome(),
-        endorsementGiven.answers(),
+        DissentValidator.validate(endorsementGiven, result),
         context.assessment().facts(),
         result);
   }

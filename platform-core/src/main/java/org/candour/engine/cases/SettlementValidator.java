@@ -44,7 +44,7 @@ record SettlementValidator(
     ReferralValidator.AnswerSetValidator.validate(
         step.items().toValidate(step.questions(), settlement.answers()),
         settlement.option(),
-        settlement.answers(),
+        DissentValidator.validate(settlement, result),
         context.assessment().facts(),
         result);
     settlement

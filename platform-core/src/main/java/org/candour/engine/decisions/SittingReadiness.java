@@ -43,7 +43,7 @@ public record SittingReadiness(Sitting sitting) {
         : Optional.of(
             Reason.integrity(
                     "votes", Sentence.and(names) + " must declare any interests before the vote.")
-                .withRemedy("The meeting page has a link to record each declaration."));
+                .withRemedy("Record each declaration on the meeting page."));
   }
 
   /**
@@ -56,7 +56,6 @@ public record SittingReadiness(Sitting sitting) {
         .map(
             rule ->
                 Reason.integrity(
-                    "chair",
-                    "Record who is chairing, on the meeting page, before you record the decision."));
+                    "chair", "Record who is chairing, on the meeting page, before you record the decision."));
   }
 }

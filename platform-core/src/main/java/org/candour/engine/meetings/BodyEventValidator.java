@@ -249,7 +249,7 @@ record BodyEventValidator(
           Reason.integrity(
                   "person",
                   "This person must declare any interests in each case on the agenda before taking the chair.")
-              .withRemedy("The meeting page has a link to record each declaration."),
+              .withRemedy("Record each declaration on the meeting page."),
           "Recorded before the chair had made their declarations.");
     }
   }

@@ -16,6 +16,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
@@ -57,6 +58,7 @@ public final class FrameworkNames {
       case ActionPlanEvent.ImpactChecked.EVIDENCE -> "What the check found";
       case ActionPlanEvent.ActionReported.TEXT -> "Progress update";
       case "reason", "why" -> "Reason";
+      case DecisionEvent.DISSENT -> "Reasons for dissent";
       case DisclosureEvent.MatchesConfirmed.REASON -> "Why the words can be shared";
       case NoteEvent.CaseNoteAdded.TEXT -> "Note";
       case CommentEvent.DraftCirculated.MESSAGE -> "Message";

@@ -25,9 +25,10 @@ public enum FlashMessage {
   AUDIT_MODERATED("The moderated grades have been saved. The organisation can see them."),
   AUDIT_CONCERN("The concern has been raised with the audit lead and the business unit."),
   DECIDED("The decision has been recorded."),
+  OUTCOME_WITHOUT_EFFECT("This has been recorded, but it has not taken effect. The item says why."),
   DISAGREED("The disagreement has been recorded and escalated."),
   ATTENDANCE("Attendance has been saved."),
-  CHAIR("The chair has been recorded."),
+
   INTEREST("The interest has been recorded."),
   INVITED("The invitation has been recorded."),
   INVITATION_ANSWERED("Your reply has been recorded."),
@@ -172,8 +173,12 @@ public enum FlashMessage {
 
   /** Whether a banner's text says that something did not happen as the user would expect. */
   static boolean isWarning(String text) {
-    return Stream.of(NOT_COUNTED, NOT_REMINDED, NOT_SENT_AGAIN)
+    return Stream.of(NOT_COUNTED, OUTCOME_WITHOUT_EFFECT, NOT_REMINDED, NOT_SENT_AGAIN)
         .anyMatch(message -> message.text.equals(text));
+  }
+
+  public String text() {
+    return text;
   }
 
   String code() {

@@ -1,12 +1,15 @@
 package org.candour.web.meetings;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
@@ -17,112 +20,173 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
 /**
- * The submitted attendance of a meeting. It is compared with the recorded attendance to derive the
- * commands to execute.
+ * The submitted attendance table, as the commands that bring the record into line with it. A row
+ * that the user left alone changes nothing, so a stale page cannot undo a colleague's work.
  */
-record AttendanceForm(MeetingView view, FormData formData) {
+record AttendanceForm(MeetingScreen screen, FormData data) {
   static final String WHERE = "where-";
-  static final String AS = "as-";
-  static final String AWAY = "away";
-  private static final Set<String> PLACES = Set.of("room", "online", AWAY);
+  static final String CHAIR = "chair";
+  static final String DECLARED = "declared";
+  private static final String ADDED = "attendee";
+  private static final String ADDED_AS = "attends-as";
+  private static final String SHOWN = "was";
+  private static final String SUGGESTED = "suggested";
+  private static final String FROM_START = "from-start";
 
-  /** An attendance command and the field that it came from. */
-  record Change(MeetingCommand command, String control) {}
+  /** A command, with the field at which its refusal is shown. */
+  record Change(MeetingCommand command, CommandOptions options, String control) {}
 
-  List<Change> changes() {
-    return view.maySit().stream().flatMap(this::change).toList();
+  private MeetingView view() {
+    return screen.view();
   }
 
-  private Stream<Change> change(Candidate candidate) {
-    String control = WHERE + candidate.person();
-    String where = formData.text(control);
-    PersonId person = new PersonId(candidate.person());
-    Optional<Attendee> here = findPresent(view, person);
-    if (!PLACES.contains(where)
-        || isUnchanged(here, where, formData.text(AS + candidate.person()))) {
-      return Stream.empty();
-    }
-    if (where.equals(AWAY)) {
-      return Stream.of(new Change(new AttendanceCommand.Depart(person), control));
-    }
-    AttendanceCommand.Arrive arrival = arrival(person, where, candidate);
-    return Stream.of(
-        new Change(
-            here.isPresent() ? new AttendanceCommand.AttendOtherwise(arrival) : arrival, control));
-  }
-
-  /** Validates each person's location and attendance class. */
   List<FieldError> validate() {
-    return view.maySit().stream().flatMap(this::validate).toList();
-  }
-
-  private Stream<FieldError> validate(Candidate candidate) {
-    String control = WHERE + candidate.person();
-    String where = formData.text(control);
-    String capacity = formData.text(AS + candidate.person());
-    if (!where.isEmpty() && !PLACES.contains(where)) {
-      return Stream.of(
-          FieldError.input(
-              control, "Select whether " + candidate.name() + " is in the room, online or absent"));
+    List<FieldError> errors = new ArrayList<>();
+    for (Candidate candidate : view().maySit()) {
+      String where = data.text(WHERE + candidate.person());
+      if (!where.isEmpty() && Whereabouts.of(where).isEmpty()) {
+        errors.add(
+            FieldError.input(
+                WHERE + candidate.person(),
+                "Select whether " + candidate.name() + " is in the room, online or absent"));
+      }
     }
-    if (!capacity.isEmpty() && attendanceClass(capacity).isEmpty()) {
-      return Stream.of(
-          FieldError.input(control, "Select how " + candidate.name() + " is attending"));
+    if (candidate(data.text(ADDED)).isEmpty()
+        && !(data.text(ADDED) + data.text(ADDED_AS)).isEmpty()) {
+      errors.add(FieldError.input(ADDED, "Select the person to add"));
     }
-    return Stream.empty();
+    if (!data.text(ADDED_AS).isEmpty() && addedAs().isEmpty()) {
+      errors.add(FieldError.input(ADDED_AS, "Select how they are attending"));
+    }
+    if (!data.text(CHAIR).isEmpty() && candidate(data.text(CHAIR)).isEmpty()) {
+      errors.add(FieldError.input(CHAIR, "Select the chair"));
+    }
+    if (data.all(DECLARED).stream().anyMatch(person -> candidate(person).isEmpty())) {
+      errors.add(FieldError.input(DECLARED, "Select only people who are listed"));
+    }
+    return errors;
   }
 
-  private AttendanceCommand.Arrive arrival(PersonId person, String where, Candidate candidate) {
-    return new AttendanceCommand.Arrive(
-        person,
-        attendanceClass(formData.text(AS + candidate.person())).orElse(defaultClass(candidate)),
-        mode(where),
-        Optional.empty());
+  /** Whether the user has changed anything in the table. */
+  boolean isEdited() {
+    return !data.text(ADDED).isEmpty()
+        || !declared().isEmpty()
+        || isEdited(CHAIR)
+        || data.after(WHERE).stream().anyMatch(person -> isEdited(WHERE + person));
   }
 
-  private static boolean isUnchanged(Optional<Attendee> here, String where, String capacity) {
-    return here.map(
-            a ->
-                !where.equals(AWAY)
-                    && a.mode() == mode(where)
-                    && (capacity.isEmpty() || a.as().name().equals(capacity)))
-        .orElse(where.equals(AWAY));
+  private boolean isEdited(String field) {
+    return !data.text(field).isEmpty() && !data.all(SHOWN).contains(field + "=" + data.text(field));
   }
 
-  private static MeetingMode mode(String where) {
-    return where.equals("online") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
+  /** Returns the arrivals, departures and apologies. */
+  List<Change> changes() {
+    boolean takesSuggestions = data.is(SUGGESTED, "yes") && !view().status().attended();
+    List<Change> changes = new ArrayList<>();
+    for (Candidate candidate : view().maySit()) {
+      String field = WHERE + candidate.person();
+      Optional<Whereabouts> where = Whereabouts.of(data.text(field));
+      if (data.is(ADDED, candidate.person())) {
+        MeetingMode mode = where.flatMap(Whereabouts::mode).orElse(view().status().mode());
+        arrival(candidate, mode, addedAs(), ADDED).ifPresent(changes::add);
+      } else if (where.isPresent() && (takesSuggestions || isEdited(field))) {
+        changes.addAll(changes(candidate, where.get(), field));
+      }
+    }
+    return changes;
   }
 
-  private static Optional<AttendanceClass> attendanceClass(String code) {
-    return Stream.of(AttendanceClass.values())
-        .filter(value -> value.name().equals(code))
+  private List<Change> changes(Candidate candidate, Whereabouts where, String field) {
+    if (where.mode().isPresent()) {
+      return arrival(candidate, where.mode().get(), Optional.empty(), field).stream().toList();
+    }
+    PersonId person = new PersonId(candidate.person());
+    List<Change> changes = new ArrayList<>();
+    if (Roll.findPresent(view(), person).isPresent()) {
+      changes.add(new Change(new AttendanceCommand.Depart(person), options(person, false), field));
+    }
+    if (where == Whereabouts.APOLOGIES && !new Roll(screen).apologises(person)) {
+      changes.add(
+          new Change(
+              new ScheduleCommand.AnswerInvitation(person, false, Optional.empty()),
+              CommandOptions.now(),
+              field));
+    }
+    return changes;
+  }
+
+  private Optional<Change> arrival(
+      Candidate candidate, MeetingMode mode, Optional<AttendanceClass> chosen, String field) {
+    PersonId person = new PersonId(candidate.person());
+    Optional<Attendee> present = Roll.findPresent(view(), person);
+    AttendanceClass capacity =
+        chosen.or(() -> present.map(Attendee::as)).orElse(Roll.defaultClass(candidate));
+    if (present
+        .filter(attendee -> attendee.mode() == mode && attendee.as() == capacity)
+        .isPresent()) {
+      return Optional.empty();
+    }
+    AttendanceCommand.Arrive arrival =
+        new AttendanceCommand.Arrive(person, capacity, mode, Optional.empty());
+    return Optional.of(
+        new Change(
+            present.isPresent() ? new AttendanceCommand.AttendOtherwise(arrival) : arrival,
+            options(person, false),
+            field));
+  }
+
+  /** Returns those who are ticked as having declared. */
+  List<PersonId> declared() {
+    return data.all(DECLARED).stream().flatMap(person -> PersonId.of(person).stream()).toList();
+  }
+
+  /**
+   * Returns the change of chair, once the other changes are in the record. A chair who was only
+   * suggested is skipped if they are absent or have yet to declare.
+   */
+  Optional<Change> chair() {
+    return data.person(CHAIR)
+        .filter(person -> !view().status().chair().equals(Optional.of(person)))
+        .filter(
+            person ->
+                isEdited(CHAIR)
+                    || (view().status().chair().isEmpty()
+                        && Roll.findPresent(view(), person).isPresent()
+                        && view().undeclaredCases(person).isEmpty()))
+        .map(
+            person ->
+                new Change(new AttendanceCommand.TakeChair(person), options(person, true), CHAIR));
+  }
+
+  /** Returns the form without the table's saved fields, which then show the record again. */
+  FormData unsaved(List<FieldError> refused) {
+    Set<String> kept = refused.stream().map(FieldError::control).collect(Collectors.toSet());
+    FormData rest = data;
+    List<String> fields = new ArrayList<>(List.of(CHAIR, DECLARED, ADDED));
+    data.after(WHERE).forEach(person -> fields.add(WHERE + person));
+    for (String field : fields) {
+      rest = kept.contains(field) ? rest : rest.with(field, List.of());
+    }
+    rest = kept.contains(ADDED) ? rest : rest.with(ADDED_AS, List.of());
+    return kept.isEmpty() ? rest.with(FROM_START, List.of()) : rest;
+  }
+
+  /** Once the day is over, a change is a report of what happened at the meeting. */
+  private CommandOptions options(PersonId person, boolean takesChair) {
+    return view().isOver(screen.now()) || data.is(FROM_START, "yes")
+        ? CommandOptions.now().reportedAt(view().timeOfCorrection(person, takesChair))
+        : CommandOptions.now();
+  }
+
+  private Optional<Candidate> candidate(String person) {
+    return view().maySit().stream()
+        .filter(candidate -> candidate.person().equals(person))
         .findFirst();
   }
 
-  /**
-   * Returns the default class: member for a seat holder, deputy for a stand-in, and otherwise in
-   * attendance.
-   */
-  static AttendanceClass defaultClass(Candidate candidate) {
-    if (candidate.seats().isEmpty()) {
-      return AttendanceClass.IN_ATTENDANCE;
-    }
-    return candidate.seats().stream().allMatch(s -> s.endsWith("(deputy)"))
-        ? AttendanceClass.DEPUTY
-        : AttendanceClass.MEMBER;
-  }
-
-  static Optional<Attendee> findPresent(MeetingView view, PersonId person) {
-    return view.status().present().stream().filter(a -> a.person().equals(person)).findFirst();
-  }
-
-  /**
-   * Returns the command options. Attendance entered afterwards is reported as of the start of the
-   * meeting.
-   */
-  CommandOptions options() {
-    return formData.is("basis", "report")
-        ? CommandOptions.now().reportedAt(view.status().startsAt())
-        : CommandOptions.now();
+  private Optional<AttendanceClass> addedAs() {
+    return Stream.of(AttendanceClass.values())
+        .filter(capacity -> data.is(ADDED_AS, capacity.name()))
+        .findFirst();
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.web.meetings;
 
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
@@ -12,57 +11,16 @@ import org.candour.domain.rule.Plural;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.common.Urls;
 
-/**
- * The ordinary business on a meeting's page.
- *
- * @param addUrl where to add an item; empty if the user may not
- * @param publicUrl the page for the stream, questions and publication; empty for a private body
- * @param hidden the number of items that the user cannot see
- */
-public record BusinessPanel(
-    List<Part> parts, List<Line> removed, int hidden, String addUrl, String publicUrl) {
+/** An item of ordinary business as a line of the agenda. */
+public final class BusinessPanel {
+  private BusinessPanel() {}
 
-  /** The public or the exempt part. The heading is empty if the body meets in private. */
-  public record Part(String heading, List<Line> lines) {}
-
-  /** An item. Its status is empty until it is taken. */
-  public record Line(String title, String href, String labels, String status, String colour) {}
-
-  static BusinessPanel of(BusinessView view) {
-    String meeting =
-        MeetingPage.address(view.caller(), view.meeting().body(), view.meeting().meeting());
-    List<Part> parts =
-        view.meetsInPublic()
-            ? List.of(
-                part("In public", view, true),
-                part("Exempt, with the public excluded", view, false))
-            : List.of(new Part("", view.agenda().stream().map(item -> line(view, item)).toList()));
-    return new BusinessPanel(
-        parts.stream().filter(part -> !part.lines().isEmpty()).toList(),
-        view.items().stream()
-            .filter(item -> item.item().hasOutcome(ItemOutcome.REMOVED))
-            .map(item -> line(view, item))
-            .toList(),
-        view.hidden(),
-        view.canContribute() ? meeting + "/add-item" : "",
-        view.meetsInPublic() ? meeting + "/public" : "");
-  }
-
-  /** Returns the URL of an item. */
+  /** Returns the URL of the meeting's page with this item open. */
   public static String url(Caller caller, String body, String meeting, String item) {
     return MeetingPage.address(caller, body, meeting) + Urls.of("business", item);
   }
 
-  private static Part part(String heading, BusinessView view, boolean inPublic) {
-    return new Part(
-        heading,
-        view.agenda().stream()
-            .filter(item -> item.item().details().inPublic() == inPublic)
-            .map(item -> line(view, item))
-            .toList());
-  }
-
-  private static Line line(BusinessView view, BusinessView.Item item) {
+  static AgendaEntry entry(BusinessView view, BusinessView.Item item, int number) {
     int papers =
         (int)
             item.item().papers().stream()
@@ -74,7 +32,7 @@ public record BusinessPanel(
         Stream.of(
                 item.origin(),
                 view.kind(item),
-                item.item().details().inPublic() ? "" : view.publicity(item),
+                view.publicity(item),
                 papers == 0 ? "" : Plural.count(papers, "paper"))
             .filter(label -> !label.isEmpty())
             .collect(Collectors.joining(" · "));
@@ -88,11 +46,14 @@ public record BusinessPanel(
                         .map(MotionPut::carried)
                         .reduce((earlier, later) -> later))
             .orElse(false);
-    return new Line(
+    return new AgendaEntry(
+        item.item().id(),
+        number,
         item.title(),
         url(view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id()),
         labels,
         item.status(),
-        agreed ? "green" : "grey");
+        agreed ? "green" : "grey",
+        false);
   }
 }

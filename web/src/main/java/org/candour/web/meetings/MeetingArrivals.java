@@ -42,7 +42,7 @@ record MeetingArrivals(MeetingView view, String address) {
     return new Row(
         entry.sequence(),
         PersonNames.nameOf(view.names(), arrived.person()),
-        MeetingPageFactory.label(arrived.as())
+        AttendanceTable.label(arrived.as())
             + ", arrived "
             + entry.metadata().happened().displayText(),
         address + Urls.of("arrivals", Long.toString(entry.sequence()), "withdraw"));

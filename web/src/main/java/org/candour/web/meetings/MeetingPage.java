@@ -6,106 +6,60 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.form.Option;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.Question.Pick;
-import org.candour.web.meetings.bodies.BodyPage;
+import org.candour.web.meetings.business.ItemPage;
+import org.candour.web.meetings.decision.DecisionPage;
 
 /**
- * View model of a meeting.
+ * View model of the one page on which a meeting is prepared and run.
  *
- * @param bodyAddress the URL of its body's page
- * @param declarations links to the declarations that the user has yet to make
- * @param emailWarning who is not emailed about this meeting; empty if everyone is
- * @param replies the replies to invitations and the joining link
- * @param chair the current chair and who may take the chair
+ * @param action where its form is sent: the page with the same item open
+ * @param notice confirms a save that leaves other input still to be recorded; usually empty
+ * @param attendance the table; none before the day, or if the user does not record it
+ * @param mayWithdraw those whose interest in the open item the user may record
  */
 public record MeetingPage(
     String body,
     String address,
-    String bodyAddress,
+    String action,
+    String notice,
     Schedule schedule,
-    Access access,
-    PapersPanel papers,
-    List<Link> declarations,
-    String emailWarning,
-    RsvpPanel replies,
+    Preparation preparation,
+    List<AttendanceTable> attendance,
+    QuorumCard quorum,
+    List<Option> mayWithdraw,
     Agenda agenda,
-    Attendance attendance,
-    ChairPanel chair) {
+    OpenItem open,
+    List<Link> links,
+    List<Link> more) {
 
   /**
    * When and how the meeting is held.
    *
-   * @param nonWorkingDay why its date is not a working day; empty if it is one
    * @param cancellationReason why it was cancelled; empty if it was not
    * @param begun whether it has started, so that decisions can be recorded
    * @param today whether its day has begun, so that arrivals can be recorded
-   * @param over whether its day is over, so that attendance is reported afterwards
    */
   public record Schedule(
-      String when,
-      String nonWorkingDay,
-      boolean remote,
-      String cancellationReason,
-      boolean begun,
-      boolean today,
-      boolean over) {}
+      String when, String where, String cancellationReason, boolean begun, boolean today) {}
 
   /**
-   * What the page offers to the user.
+   * What is done before the meeting.
    *
-   * @param canChange whether they may reschedule or cancel the meeting
-   * @param canRecord whether they may record the attendance and the chair
+   * @param declarations links to the declarations that the user has yet to make
+   * @param undeclared the other attendees who have yet to make theirs
+   * @param emailWarning who is not emailed about this meeting; empty if everyone is
    */
-  public record Access(
-      boolean canChange,
-      boolean canRecord,
-      boolean canSeeFiles,
-      boolean canSeeMinutes,
-      boolean canManageMeetings) {}
-
-  /**
-   * What the meeting takes.
-   *
-   * @param standing the items that the framework adds to the cases
-   * @param business its ordinary business; empty if the user has no part in the body's meetings
-   */
-  public record Agenda(
-      List<AgendaItemPanel> cases, List<BodyPage.Item> standing, List<BusinessPanel> business) {
-    /** Returns whether the user sees any case or item of business. */
-    public boolean hasItems() {
-      return !cases.isEmpty() || business.stream().anyMatch(panel -> !panel.parts().isEmpty());
-    }
-  }
-
-  /**
-   * Who attends.
-   *
-   * @param arrivals the arrivals that can be withdrawn if recorded by mistake
-   * @param undeclared the other attendees who have yet to make their declarations
-   */
-  public record Attendance(
-      List<Person> members,
-      List<Person> others,
-      List<String> left,
-      List<MeetingArrivals.Row> arrivals,
-      List<Undeclared> undeclared) {
-    public boolean hasOthersPresent() {
-      return others.stream().anyMatch(person -> !person.where().equals(AttendanceForm.AWAY));
-    }
-  }
-
-  /**
-   * A person who may attend.
-   *
-   * @param where room, online or away
-   * @param classes the attendance classes available to them
-   */
-  public record Person(
-      String id, String name, String capacity, String seats, String where, List<Pick> classes) {}
+  public record Preparation(
+      PapersPanel papers,
+      List<Link> declarations,
+      List<Undeclared> undeclared,
+      String emailWarning,
+      RsvpPanel replies) {}
 
   /**
    * An attendee who has yet to declare their interests in a case.
@@ -113,6 +67,31 @@ public record MeetingPage(
    * @param recordUrl where the business unit records their declaration; empty for other users
    */
   public record Undeclared(String name, String reference, String recordUrl) {}
+
+  /**
+   * What the meeting takes.
+   *
+   * @param hidden the number of items that the user cannot see
+   * @param standing the framework's standing items, for a user who does not see ordinary business
+   * @param addUrl where to add an item; empty if the user may not
+   */
+  public record Agenda(
+      List<AgendaEntry> entries,
+      List<AgendaEntry> removed,
+      int hidden,
+      List<String> standing,
+      String addUrl) {}
+
+  /** The open item. Each list has at most one element, and all are empty if there is no item. */
+  public record OpenItem(
+      List<AgendaEntry> entry,
+      List<CaseItemPanel> inCase,
+      List<DecisionPage> decision,
+      List<ItemPage> business) {
+    public boolean is(AgendaEntry other) {
+      return entry.contains(other);
+    }
+  }
 
   /** Names a meeting by its body and its start. */
   public static String title(MeetingView view) {

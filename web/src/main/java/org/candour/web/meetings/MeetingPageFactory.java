@@ -1,102 +1,160 @@
 package org.candour.web.meetings;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.packs.PackStatus;
-import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingDetails;
+import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
+import org.candour.web.meetings.business.ItemPage;
+import org.candour.web.meetings.decision.DecisionPage;
 
 /** Builds the view model of a meeting. */
-record MeetingPageFactory(MeetingView view, Optional<BusinessView> business, FormData formData) {
+record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWarning) {
 
-  /**
-   * Builds the page.
-   *
-   * @param emailWarning who is not emailed about this meeting; empty if everyone is
-   */
-  MeetingPage page(Instant now, PackStatus pack, String emailWarning) {
-    Caller caller = view.caller();
-    String address = MeetingPage.address(view);
+  private MeetingView view() {
+    return screen.view();
+  }
+
+  MeetingPage page(
+      FormData data, String notice, Optional<DecisionPage> decision, Optional<ItemPage> business) {
+    String address = MeetingPage.address(view());
+    PapersPanel papers =
+        view().canSeePapers() && !view().status().cancelled() && !screen.agenda().isEmpty()
+            ? PapersPanel.of(pack, view().caller(), address)
+            : new PapersPanel("", Link.to("", ""));
+    Optional<CaseItemPanel> inCase = screen.openCase().map(item -> CaseItemPanel.of(view(), item));
     return new MeetingPage(
-        view.status().bodyName(),
+        view().status().bodyName(),
         address,
-        BodyPage.url(caller, view.status().body()),
-        schedule(now),
-        access(now),
-        PapersPanel.of(view.canSeePapers() ? pack : PackStatus.NONE, caller, address),
-        DeclarationLinks.forCases(caller, view.undeclaredCases(caller.user().person()), address),
-        emailWarning,
-        RsvpPanel.of(view, formData, now),
-        agenda(now),
-        attendance(address),
-        ChairPanel.of(view, formData));
+        screen.open().map(AgendaEntry::url).orElse(address + "/attendance"),
+        notice,
+        schedule(),
+        new MeetingPage.Preparation(
+            papers,
+            DeclarationLinks.forCases(
+                view().caller(), view().undeclaredCases(view().caller().user().person()), address),
+            undeclared(address),
+            view().isOver(screen.now()) ? "" : emailWarning,
+            RsvpPanel.of(view(), data, screen.now())),
+        screen.takesAttendance() ? List.of(AttendanceTable.of(screen, data)) : List.of(),
+        QuorumCard.of(screen),
+        mayWithdraw(inCase),
+        agenda(address),
+        new MeetingPage.OpenItem(
+            screen.open().stream().toList(),
+            inCase.stream().toList(),
+            decision.stream().toList(),
+            business.stream().toList()),
+        links(address, papers),
+        more(address));
   }
 
-  private MeetingPage.Schedule schedule(Instant now) {
-    MeetingStatus status = view.status();
+  private MeetingPage.Schedule schedule() {
+    EventTime starts = view().status().startsAt();
+    MeetingDetails details = view().details();
+    String from = starts.dayOnly() ? "" : ", " + LondonTime.formatTime(starts.start());
+    String until =
+        starts.dayOnly() || details.minutes().isEmpty()
+            ? ""
+            : " to " + LondonTime.formatTime(details.end(starts.start()));
     return new MeetingPage.Schedule(
-        status.startsAt().displayText(),
-        view.closed().orElse(""),
-        status.mode() == MeetingMode.REMOTE,
+        CaseDates.full(starts.day(), LondonTime.dayOf(screen.now()))
+            + from
+            + until
+            + view().closed().map(reason -> ". Not a working day: " + reason).orElse(""),
+        where(details),
         cancellationReason(),
-        view.hasBegun(now),
-        !now.isBefore(LondonTime.startOf(status.startsAt().day())),
-        view.isOver(now));
+        view().hasBegun(screen.now()),
+        !screen.now().isBefore(LondonTime.startOf(starts.day())));
   }
 
-  private MeetingPage.Access access(Instant now) {
-    return new MeetingPage.Access(
-        view.permissions().canChange(),
-        view.canRecordAttendance(),
-        view.permissions().canSeeFiles(),
-        view.canSeeMinutes(now),
-        view.caller().canManageMeetings());
+  private String where(MeetingDetails details) {
+    if (view().status().mode() == MeetingMode.REMOTE) {
+      return details.place().isEmpty() ? "Online only" : "Online only: " + details.place();
+    }
+    return (details.place().isEmpty() ? "In person" : details.place())
+        + (details.link().isEmpty() ? "" : " and online");
   }
 
-  private MeetingPage.Agenda agenda(Instant now) {
+  private MeetingPage.Agenda agenda(String address) {
+    Optional<BusinessView> business = screen.business();
     return new MeetingPage.Agenda(
-        view.status().items().stream().map(item -> AgendaItemPanel.of(item, view, now)).toList(),
-        BodyPage.items(view.agenda()),
-        business.map(BusinessPanel::of).stream().toList());
+        screen.agenda().stream().filter(entry -> entry.number() > 0).toList(),
+        screen.agenda().stream().filter(entry -> entry.number() == 0).toList(),
+        business.map(BusinessView::hidden).orElse(0),
+        business.isPresent()
+            ? List.of()
+            : view().agenda().stream().map(AgendaItem::displayText).toList(),
+        business.filter(BusinessView::canContribute).isPresent() ? address + "/add-item" : "");
   }
 
-  private MeetingPage.Attendance attendance(String address) {
-    return new MeetingPage.Attendance(
-        people(true),
-        people(false),
-        view.status().left().stream().map(attendee -> name(attendee.person())).distinct().toList(),
-        new MeetingArrivals(view, address).list(),
-        undeclared(address));
+  private List<Option> mayWithdraw(Optional<CaseItemPanel> inCase) {
+    Stream<PersonId> people =
+        inCase.filter(CaseItemPanel::canManage).isPresent()
+            ? screen.sitting().present().stream().map(Attendee::person)
+            : screen.openBusiness().filter(item -> item.outcome().isEmpty()).stream()
+                .flatMap(item -> screen.business().orElseThrow().peopleToDeclareFor(item).stream());
+    return people.distinct().map(person -> new Option(person.value(), name(person))).toList();
+  }
+
+  private List<Link> links(String address, PapersPanel papers) {
+    List<Link> links = new ArrayList<>();
+    if (!papers.next().text().isEmpty() && view().hasBegun(screen.now())) {
+      links.add(papers.next());
+    }
+    if (view().canSeeMinutes(screen.now())) {
+      links.add(Link.to("Minutes", address + "/minutes"));
+    }
+    if (view().permissions().canChange()) {
+      links.add(Link.to("Change or cancel", address + "/move"));
+    }
+    return links;
+  }
+
+  private List<Link> more(String address) {
+    List<Link> links = new ArrayList<>();
+    if (screen.business().filter(BusinessView::meetsInPublic).isPresent()) {
+      links.add(Link.to("Stream, public questions and publication", address + "/public"));
+    }
+    if (view().permissions().canSeeFiles()) {
+      links.add(Link.to("Files for this meeting", address + "/files"));
+    }
+    links.add(Link.to("About this group", BodyPage.url(view().caller(), view().status().body())));
+    if (view().caller().canManageMeetings()) {
+      links.add(Link.to("Retention period and legal holds", address + "/retention"));
+    }
+    return links;
   }
 
   private List<MeetingPage.Undeclared> undeclared(String address) {
-    Caller caller = view.caller();
+    Caller caller = view().caller();
     List<MeetingPage.Undeclared> others = new ArrayList<>();
-    for (MeetingView.CaseLabel label : view.cases().values()) {
+    for (MeetingView.CaseLabel label : view().cases().values()) {
       for (PersonId person : label.undeclared()) {
         if (!person.equals(caller.user().person())) {
           String recordUrl =
-              view.canDeclareForOthers()
+              view().canDeclareForOthers()
                   ? DeclarationLinks.onBehalfOf(caller, person, label.reference(), address)
                   : "";
           others.add(new MeetingPage.Undeclared(name(person), label.reference(), recordUrl));
@@ -108,7 +166,7 @@ record MeetingPageFactory(MeetingView view, Optional<BusinessView> business, For
 
   /** Returns the reason why the meeting was cancelled, or empty if it was not. */
   private String cancellationReason() {
-    return view.history().stream()
+    return view().history().stream()
         .map(JournalEntry::event)
         .filter(MeetingCalledOff.class::isInstance)
         .map(MeetingPageFactory::reason)
@@ -124,64 +182,7 @@ record MeetingPageFactory(MeetingView view, Optional<BusinessView> business, For
     return reason.open() instanceof Value.Text text ? text.text() : "The reason has been erased.";
   }
 
-  private List<MeetingPage.Person> people(boolean seated) {
-    return view.maySit().stream()
-        .filter(c -> c.seats().isEmpty() != seated)
-        .map(this::person)
-        .toList();
-  }
-
-  private MeetingPage.Person person(Candidate candidate) {
-    Optional<Attendee> here = AttendanceForm.findPresent(view, new PersonId(candidate.person()));
-    return new MeetingPage.Person(
-        candidate.person(),
-        candidate.name(),
-        capacity(candidate),
-        String.join("; ", candidate.seats()),
-        where(candidate, here),
-        Stream.of(AttendanceClass.values())
-            .filter(c -> !c.seated() || !candidate.seats().isEmpty())
-            .map(c -> pick(c, candidate, here))
-            .toList());
-  }
-
-  private static String capacity(Candidate candidate) {
-    return !candidate.seats().isEmpty()
-            || candidate.agency().isEmpty()
-            || candidate.capacity().contains(candidate.agency())
-        ? candidate.capacity()
-        : candidate.capacity() + ", " + candidate.agency();
-  }
-
-  private String where(Candidate candidate, Optional<Attendee> here) {
-    String sent = formData.text(AttendanceForm.WHERE + candidate.person());
-    if (!sent.isEmpty()) {
-      return sent;
-    }
-    return here.map(a -> a.mode() == MeetingMode.REMOTE ? "online" : "room")
-        .orElse(AttendanceForm.AWAY);
-  }
-
-  private Pick pick(AttendanceClass attendanceClass, Candidate candidate, Optional<Attendee> here) {
-    String sent = formData.text(AttendanceForm.AS + candidate.person());
-    AttendanceClass now = here.map(Attendee::as).orElse(AttendanceForm.defaultClass(candidate));
-    return new Pick(
-        attendanceClass.name(),
-        label(attendanceClass),
-        sent.isEmpty() ? attendanceClass == now : attendanceClass.name().equals(sent));
-  }
-
-  static String label(AttendanceClass attendanceClass) {
-    return switch (attendanceClass) {
-      case MEMBER -> "Member";
-      case DEPUTY -> "Deputy";
-      case IN_ATTENDANCE -> "In attendance";
-      case INVITEE -> "Invited";
-      case PRESENTER -> "Presenting";
-    };
-  }
-
   private String name(PersonId person) {
-    return PersonNames.nameOf(view.names(), person);
+    return PersonNames.nameOf(view().names(), person);
   }
 }

@@ -18,7 +18,6 @@ import org.candour.web.common.form.Question.Pick;
  * Shows the replies to a meeting's invitations, and its venue, length and joining link.
  *
  * @param link the joining URL; empty if there is none
- * @param length how long it lasts; empty if that was not given
  * @param canSetDetails whether the user may change the venue, length and link
  * @param rows the expected attendees, shown to those who manage the body's meetings
  * @param summary the number of replies of each kind; empty if the user sees only their own
@@ -28,8 +27,6 @@ import org.candour.web.common.form.Question.Pick;
  */
 public record RsvpPanel(
     String link,
-    String place,
-    String length,
     MeetingDetailsFields details,
     boolean canSetDetails,
     List<Row> rows,
@@ -54,8 +51,6 @@ public record RsvpPanel(
         invitees.stream().flatMap(invitee -> invitee.deputies().stream()).distinct();
     return new RsvpPanel(
         view.details().link(),
-        view.details().place(),
-        view.details().minutes().map(MeetingDetailsFields::length).orElse(""),
         MeetingDetailsFields.of(formData, view.details()),
         view.canSetDetails(),
         seesAll ? view.expected().stream().map(invitee -> row(view, invitee)).toList() : List.of(),

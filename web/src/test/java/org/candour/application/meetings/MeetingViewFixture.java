@@ -11,6 +11,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
@@ -46,6 +47,7 @@ public final class MeetingViewFixture {
                 .collect(
                     Collectors.toMap(
                         MeetingStatus.ItemStanding::item, item -> cases.get(item.caseId()))),
+            Map.of(),
             outcomeWarnings),
         names,
         history,
@@ -54,6 +56,10 @@ public final class MeetingViewFixture {
         closed,
         List.of(),
         MeetingDetails.NONE,
+        new MeetingView.GeneralRules(
+            new QuorumVerdict(QuorumVerdict.State.NOT_SET, "", List.of(), List.of()),
+            Optional.empty(),
+            List.of()),
         new MeetingView.Permissions(true, mayChange, false));
   }
 }

@@ -1,68 +1,109 @@
 package org.candour.web.meetings;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
-import java.util.List;
-import java.util.stream.Stream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-@DisplayName("Attendance submitted in a form")
+@DisplayName("The attendance table")
 class AttendanceFormTest {
-  /** Returns the cases in which a body makes a decision. */
-  static Stream<CasePageFixture> met() {
-    return CasePageFixture.sample().filter(scenes -> !scenes.advance().decidedByBodies().isEmpty());
+  private static final Instant NEXT_WEEK = CasePageFixture.NOW.plus(Duration.ofDays(7));
+
+  private final CasePageFixture kent =
+      CasePageFixture.withStep("kent", "agency-summaries").advance();
+  private final MeetingView meeting =
+      kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
+  private final String present = meeting.status().present().get(0).person().value();
+  private final String absent =
+      meeting.maySit().stream()
+          .map(Candidate::person)
+          .filter(person -> Roll.findPresent(meeting, new PersonId(person)).isEmpty())
+          .findFirst()
+          .orElseThrow();
+
+  private AttendanceForm submitted(Instant now, String... pairs) {
+    return new AttendanceForm(
+        MeetingScreen.of(meeting, Optional.empty(), "", now), TestPageRenderer.formData(pairs));
   }
 
-  private static MeetingView meeting(CasePageFixture scenes) {
-    return scenes.meeting(scenes.advance().decidedByBodies().get(0));
+  @Test
+  void saves_only_the_rows_that_the_user_changed() {
+    AttendanceForm stale =
+        submitted(
+            CasePageFixture.NOW,
+            "where-" + present,
+            "away",
+            "was",
+            "where-" + present + "=away",
+            "where-" + absent,
+            "room",
+            "was",
+            "where-" + absent + "=away");
+
+    assertThat(stale.changes())
+        .extracting(AttendanceForm.Change::control, change -> change.options().basis())
+        .containsExactly(tuple("where-" + absent, EntryBasis.ACT));
   }
 
-  private static AttendanceForm submitted(
-      MeetingView view, Candidate candidate, String where, String as) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    form.putSingle(AttendanceForm.WHERE + candidate.person(), where);
-    form.putSingle(AttendanceForm.AS + candidate.person(), as);
-    return new AttendanceForm(view, new FormData(form));
+  @Test
+  void does_not_apply_the_replies_once_a_colleague_has_saved_the_attendance() {
+    assertThat(
+            submitted(
+                    CasePageFixture.NOW,
+                    "suggested",
+                    "yes",
+                    "where-" + absent,
+                    "room",
+                    "was",
+                    "where-" + absent + "=room")
+                .changes())
+        .isEmpty();
   }
 
-  @ParameterizedTest
-  @MethodSource("met")
-  void is_one_change_for_each_person(CasePageFixture scenes) {
-    MeetingView view = meeting(scenes);
-    for (Candidate candidate : view.maySit()) {
-      for (String where : List.of("room", "online", "away")) {
-        assertTrue(submitted(view, candidate, where, "INVITEE").changes().size() <= 1);
-      }
-    }
+  @Test
+  void reports_a_change_as_of_the_meeting_once_its_day_is_over() {
+    assertThat(submitted(NEXT_WEEK, "where-" + absent, "online").changes())
+        .extracting(change -> change.options().basis(), change -> change.options().happened())
+        .containsExactly(tuple(EntryBasis.REPORT, Optional.of(meeting.status().startsAt())));
   }
 
-  @ParameterizedTest
-  @MethodSource("met")
-  void is_invalid_if_the_page_does_not_offer_that_answer(CasePageFixture scenes) {
-    MeetingView view = meeting(scenes);
-    Candidate candidate = view.maySit().get(0);
-    AttendanceForm nowhere = submitted(view, candidate, "moon", "");
-    assertEquals(
-        List.of("Select whether " + candidate.name() + " is in the room, online or absent"),
-        messages(nowhere));
-    assertEquals(List.of(), nowhere.changes());
-    assertEquals(
-        List.of("Select how " + candidate.name() + " is attending"),
-        messages(submitted(view, candidate, "room", "KING")));
-    assertEquals(List.of(), messages(submitted(view, candidate, "room", "")));
+  @Test
+  void saves_a_suggested_chair_only_if_they_are_present() {
+    assertThat(submitted(CasePageFixture.NOW, "chair", present, "was", "chair=" + present).chair())
+        .map(AttendanceForm.Change::command)
+        .contains(new AttendanceCommand.TakeChair(new PersonId(present)));
+    assertThat(submitted(CasePageFixture.NOW, "chair", absent, "was", "chair=" + absent).chair())
+        .isEmpty();
   }
 
-  private static List<String> messages(AttendanceForm attendance) {
-    return attendance.validate().stream().map(FieldError::reason).map(r -> r.message()).toList();
+  @Test
+  void is_invalid_if_the_page_does_not_offer_an_answer() {
+    assertThat(
+            submitted(
+                    CasePageFixture.NOW,
+                    "where-" + present,
+                    "moon",
+                    "attends-as",
+                    "KING",
+                    "chair",
+                    "nobody",
+                    "declared",
+                    "nobody")
+                .validate())
+        .extracting(FieldError::control)
+        .containsExactly("where-" + present, "attendee", "attends-as", "chair", "declared");
   }
 }

@@ -22,8 +22,10 @@ import org.candour.web.cases.MeetingBooking;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,36 +33,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MeetingPageFactoryTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
-  void show_the_meeting_status_under_any_framework(CasePageFixture scenes) {
+  void run_it_in_one_form_with_no_rule_code_in_the_open(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      MeetingView view = scenes.meeting(step);
-      MeetingPage page =
-          new MeetingPageFactory(view, Optional.empty(), FormData.empty())
-              .page(CasePageFixture.NOW, PackStatus.NONE, "");
-      String html =
-          TestPageRenderer.page(
-              "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
-      assertTrue(html.contains(page.agenda().cases().get(0).quorum().headline()), html);
-      assertTrue(html.contains("Child &lt;F&gt;"), html);
-    }
-  }
+      Document page =
+          Jsoup.parse(
+              MeetingPages.html(
+                  scenes, scenes.meeting(step), CasePageFixture.NOW, FormData.empty()));
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void ask_who_is_in_the_chair_and_say_who_may_be(CasePageFixture scenes) {
-    for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      MeetingView view = scenes.meeting(step);
-      MeetingPage page =
-          new MeetingPageFactory(view, Optional.empty(), FormData.empty())
-              .page(CasePageFixture.NOW, PackStatus.NONE, "");
-      String html =
-          TestPageRenderer.page(
-              "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
-      assertTrue(html.contains("Who is in the chair?"), html);
-      assertTrue(html.contains("No chair has been recorded."), html);
-      assertTrue(html.contains(page.agenda().cases().get(0).chair().replace("'", "&#39;")), html);
-      boolean asked = view.status().items().get(0).underChair().isPresent();
-      assertEquals(asked, page.agenda().cases().get(0).underChair().size() == 1);
+      Element form = page.expectFirst("form[action$=/items/i1]");
+      assertThat(form.select("select[name^=where-]")).isNotEmpty();
+      assertThat(form.select("[name=option]")).hasSameSizeAs(step.options());
+      assertThat(form.select("[name=option][checked], [name=basis]")).isEmpty();
+      assertThat(form.text()).contains("Child <F>");
+      assertThat(page.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
+      page.select("details > div").remove();
+      assertThat(page.select("main").text())
+          .doesNotContain("Assumed")
+          .doesNotContainPattern("[A-Z]{2}-[A-Z]-\\d\\d");
     }
   }
 
@@ -68,33 +57,29 @@ class MeetingPageFactoryTest {
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_what_a_scrutineer_challenges_and_where_it_is_answered(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      MeetingView view = challenged(scenes.meeting(step));
-      String html =
-          TestPageRenderer.page(
-              "meetings/meeting.vm",
-              MeetingPage.layout(scenes.caller(), view),
-              new MeetingPageFactory(view, Optional.empty(), FormData.empty())
-                  .page(CasePageFixture.NOW, PackStatus.NONE, ""));
-      assertTrue(html.contains("Why was &lt;housing&gt; not asked?"), html);
-      assertTrue(html.contains("T-2026-0001/scrutiny\">Answer the challenge"), html);
-      assertTrue(html.contains("Somebody &lt;says&gt; otherwise."), html);
-      assertTrue(html.contains("Not a working day: Saturday"), html);
+      assertThat(
+              MeetingPages.html(
+                  scenes, challenged(scenes.meeting(step)), CasePageFixture.NOW, FormData.empty()))
+          .contains(
+              "Why was &lt;housing&gt; not asked?",
+              "T-2026-0001/scrutiny\">Answer the challenge",
+              "Somebody &lt;says&gt; otherwise.",
+              "Not a working day: Saturday");
     }
   }
 
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
-  void are_not_red_before_the_meeting_starts(CasePageFixture scenes) {
+  void are_not_red_and_take_no_decision_before_the_meeting_starts(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
-      MeetingView view = scenes.meeting(step);
-      MeetingPage page =
-          new MeetingPageFactory(view, Optional.empty(), FormData.empty())
-              .page(view.status().startsAt().start().minusSeconds(60), PackStatus.NONE, "");
       assertThat(
-              TestPageRenderer.page(
-                  "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page))
-          .contains("app-quorum--silent")
-          .doesNotContain("app-quorum--short", "app-blocked");
+              MeetingPages.html(
+                  scenes,
+                  scenes.meeting(step),
+                  CasePageFixture.NOW.minusSeconds(86_400),
+                  FormData.empty()))
+          .contains("app-quorum--plain")
+          .doesNotContain("name=\"option\"", "name=\"where-");
     }
   }
 
@@ -175,12 +160,5 @@ class MeetingPageFactoryTest {
                 scenes.caller(), scenes.framework.bodies().keySet(), MeetingDateWarnings.NONE),
             FormData.empty());
     assertTrue(html.contains("Select the group that is meeting"), html);
-  }
-
-  @Test
-  void take_the_first_sentence_of_a_verdict_for_a_heading() {
-    String message = "Not quorate: 2 of 3 are here. The police are not represented.";
-    assertEquals("Not quorate: 2 of 3 are here", SentenceSplitter.first(message));
-    assertEquals(List.of("The police are not represented."), SentenceSplitter.rest(message));
   }
 }

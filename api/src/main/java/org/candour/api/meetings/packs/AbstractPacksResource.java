@@ -36,7 +36,7 @@ public abstract class AbstractPacksResource extends AbstractResource {
         .orElseThrow(ProblemException::notFound);
   }
 
-  /** Creates a pack from the material not yet in one. */
+  /** Creates the pack, rebuilds one that has not been sent, or adds late papers. */
   @POST
   @Heavy
   public Response create(@Context UriInfo here) {

@@ -9,7 +9,7 @@ import org.candour.application.meetings.packs.PackDispatch;
 /**
  * What sending a meeting's pack does.
  *
- * @param packs the number of finished packs
+ * @param packs the number of packs that are finished or sent
  * @param sent when the latest was sent
  * @param omitted the number of papers added since the last pack was created
  * @param asks the ids of the questions to answer when sending

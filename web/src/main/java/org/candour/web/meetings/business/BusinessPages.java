@@ -1,6 +1,7 @@
 package org.candour.web.meetings.business;
 
 import jakarta.ws.rs.BadRequestException;
+import java.util.List;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
@@ -18,6 +19,14 @@ final class BusinessPages {
       throw new BadRequestException();
     }
     return Long.parseLong(form.text("place"));
+  }
+
+  static FormData without(FormData data, List<String> fields) {
+    FormData rest = data;
+    for (String field : fields) {
+      rest = rest.with(field, List.of());
+    }
+    return rest;
   }
 
   static Page layout(BusinessView view, String title) {

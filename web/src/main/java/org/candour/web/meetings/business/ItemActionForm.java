@@ -6,38 +6,33 @@ import java.util.Optional;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.meetings.business.BusinessService;
-import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormPage;
 
-/** The form that adds an action to an item. */
+/** The fields that add an action to an item. */
 final class ItemActionForm {
   private static final Control<String> DESCRIPTION =
       Control.text("what").required("Enter what needs to be done");
   private static final Control<String> OWNER = Control.text("owner").required("Select an owner");
   private static final Control<LocalDate> DUE =
       Control.date("by", "The due date").required("Enter the due date");
+  private static final List<String> FIELDS =
+      List.of("what", "owner", "by-day", "by-month", "by-year");
   static final List<Control<?>> CONTROLS = List.of(DESCRIPTION, OWNER, DUE);
-
-  public record View(String title, String back, List<Option> owners) {}
 
   private ItemActionForm() {}
 
-  static FormPage page(
-      BusinessView view, BusinessView.Item item, List<BusinessService.ActionOwner> owners) {
-    return new FormPage(
-        "meetings/business/action.vm",
-        BusinessPages.layout(view, "Add an action"),
-        new View(
-            item.title(),
-            BusinessPages.itemUrl(view, item),
-            owners.stream().map(ItemActionForm::option).toList()));
+  static boolean hasInput(FormData data) {
+    return FIELDS.stream().anyMatch(field -> !data.text(field).isEmpty());
   }
 
-  private static Option option(BusinessService.ActionOwner owner) {
+  static FormData cleared(FormData data) {
+    return BusinessPages.without(data, FIELDS);
+  }
+
+  static Option option(BusinessService.ActionOwner owner) {
     if (owner.person().isEmpty()) {
       return new Option(owner.agency(), owner.agencyName());
     }

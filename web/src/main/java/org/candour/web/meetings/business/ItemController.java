@@ -1,7 +1,6 @@
 package org.candour.web.meetings.business;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -11,42 +10,30 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
-import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.files.FilesView;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
-import org.candour.application.reviews.actions.ActionSearchCriteria;
-import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
-import org.candour.application.reviews.actions.ActionService;
-import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.meetings.AbstractMeetingController;
+import org.candour.web.meetings.MeetingScreen;
 import org.jspecify.annotations.Nullable;
 
-/** The page of an item of ordinary business, and the forms that record what happens to it. */
+/** A meeting's page with an item of ordinary business open: its motion, actions and outcome. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}")
 @Controller
 @RequestScoped
-public class ItemController extends AbstractController {
-  private static final String NO_PERSON = "Select the person who has an interest";
-  private static final Control<PersonId> PERSON =
-      Control.text("person").parse(PersonId::of, NO_PERSON).required(NO_PERSON);
+public class ItemController extends AbstractMeetingController {
+  private static final String WITHDRAW = "withdraw";
   private static final Control<ItemOutcome> OUTCOME =
       Control.choice(
           "outcome", List.of(ItemOutcome.values()), ItemOutcome::name, "Select the outcome");
@@ -56,54 +43,123 @@ public class ItemController extends AbstractController {
   private static final Control<String> REFERRED_TO =
       Control.text("to").onlyIf(data -> data.is("outcome", ItemOutcome.REFERRED.name()));
 
-  @Inject ActionService actionService;
-  @Inject AttachmentService attachments;
-  @Inject BusinessService businessService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
-
   @PathParam("businessItem")
   String id = "";
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    return FormFlow.of(form -> page(open(), FlashMessage.textFor(done))).show();
+    return showPage(done);
   }
 
-  /** Records an outcome or an interest, or withdraws an entry. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(FormData data) {
-    BusinessView view = open();
-    String url = url(view);
-    FormFlow flow = FormFlow.of(form -> page(view, ""));
-    if (data.is("do", "withdraw")) {
+  public Response submit(FormData data) {
+    return submitPage(data);
+  }
+
+  /** A motion is recorded on the meeting's page. */
+  @GET
+  @Path("motion")
+  public Response motion() {
+    return PageResponses.redirectTo(url(open()));
+  }
+
+  /** An action is added on the meeting's page. */
+  @GET
+  @Path("action")
+  public Response action() {
+    return PageResponses.redirectTo(url(open()));
+  }
+
+  @Override
+  protected String item() {
+    return id;
+  }
+
+  @Override
+  protected boolean hasInput(MeetingScreen screen, FormData data) {
+    return MotionForm.hasInput(data) || ItemActionForm.hasInput(data) || hasOutcome(data);
+  }
+
+  private static boolean hasOutcome(FormData data) {
+    return !data.text(OUTCOME.name()).isEmpty() || NOTE.find(data).isPresent();
+  }
+
+  @Override
+  protected Response record(MeetingScreen screen, FormData data) {
+    require(screen.openBusiness().isPresent());
+    if (!data.text(WITHDRAW).isEmpty()) {
       BusinessCommand command =
-          new BusinessCommand.WithdrawBusinessEntry(BusinessPages.sequence(data));
-      return flow.submit(
-          data, options -> execute(command, CommandOptions.now()), url, FlashMessage.TAKEN_BACK);
+          new BusinessCommand.WithdrawBusinessEntry(
+              BusinessPages.sequence(data.with("place", data.text(WITHDRAW))));
+      return flow(screen)
+          .submit(
+              data,
+              options -> execute(command, CommandOptions.now()),
+              view -> stay(data, FlashMessage.TAKEN_BACK));
     }
-    if (data.is("do", "interest")) {
-      return flow.controls(PERSON)
+    if (data.is(BUTTON, "interest")) {
+      return flow(screen, WITHDRAWING)
           .submit(
               data,
               options ->
                   execute(
-                      new BusinessCommand.DeclareItemInterest(id, PERSON.get(data)),
+                      new BusinessCommand.DeclareItemInterest(id, WITHDRAWING.get(data)),
                       CommandOptions.now()),
-              url,
-              FlashMessage.INTEREST);
+              view -> stay(data.with(WITHDRAWING.name(), ""), FlashMessage.INTEREST));
     }
-    return flow.controls(OUTCOME, REFERRED_TO, NOTE)
-        .submit(
-            data,
-            options -> recordOutcome(view, data, options),
-            BusinessPages.meetingUrl(view),
-            FlashMessage.RECORDED);
+    return recordNext(screen, data);
+  }
+
+  /**
+   * Records the first of the motion, the action and the outcome that is filled in, and then the
+   * rest. All are checked beforehand, and one that has been recorded is cleared from the form.
+   */
+  private Response recordNext(MeetingScreen screen, FormData data) {
+    BusinessView view = screen.business().orElseThrow();
+    MotionForm motion = new MotionForm(view, item(view));
+    boolean hasMotion = MotionForm.hasInput(data);
+    boolean hasAction = ItemActionForm.hasInput(data);
+    FormFlow flow = flow(screen);
+    if (hasMotion) {
+      motion.checking(flow);
+    }
+    if (hasAction) {
+      flow.controls(ItemActionForm.CONTROLS);
+    }
+    if (hasOutcome(data) || !(hasMotion || hasAction)) {
+      flow.controls(OUTCOME, REFERRED_TO, NOTE);
+    }
+    if (hasMotion) {
+      return flow.submit(
+          data,
+          options -> execute(motion.command(data), atMeeting(view, options)),
+          after -> recordRest(after, MotionForm.cleared(data), motionMessage(after)));
+    }
+    if (hasAction) {
+      return flow.submit(
+          data,
+          options -> execute(ItemActionForm.command(id, data), options),
+          after -> recordRest(after, ItemActionForm.cleared(data), FlashMessage.ACTION_ADDED));
+    }
+    return flow.submit(
+        data,
+        options -> recordOutcome(view, data, options),
+        BusinessPages.meetingUrl(view),
+        FlashMessage.RECORDED);
+  }
+
+  private FlashMessage motionMessage(BusinessView after) {
+    List<BusinessView.Motion> motions = item(after).motions();
+    return motions.get(motions.size() - 1).effective()
+        ? FlashMessage.MOTION
+        : FlashMessage.OUTCOME_WITHOUT_EFFECT;
+  }
+
+  private Response recordRest(BusinessView after, FormData rest, FlashMessage message) {
+    return ItemActionForm.hasInput(rest) || hasOutcome(rest)
+        ? recordNext(load(), rest)
+        : PageResponses.redirectTo(url(after), message);
   }
 
   private Outcome<BusinessView> recordOutcome(
@@ -113,32 +169,6 @@ public class ItemController extends AbstractController {
         new BusinessCommand.CloseItem(
             id, outcome, REFERRED_TO.find(data), NOTE.find(data).orElse("")),
         outcome == ItemOutcome.REMOVED ? options : atMeeting(view, options));
-  }
-
-  private FormPage page(BusinessView view, String banner) {
-    List<FileView> papers =
-        attachments
-            .list(user(), new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
-            .map(FilesView::files)
-            .orElse(List.of());
-    BusinessView.Item item = item(view);
-    List<ItemPage.Monitored> monitored =
-        item.item().standing().flatMap(AgendaItem::shows).stream()
-            .map(shows -> monitored(view, shows))
-            .toList();
-    return new FormPage(
-        "meetings/business/item.vm",
-        BusinessPages.layout(view, "Agenda item").withBanner(banner),
-        ItemPage.of(view, item, papers, monitored));
-  }
-
-  private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
-    ProgressFilter progress =
-        shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
-    return new ItemPage.Monitored(
-        progress.label() + " actions",
-        actionService.listAll(
-            view.caller().user(), new ActionSearchCriteria("", "", progress, "")));
   }
 
   @GET
@@ -176,62 +206,6 @@ public class ItemController extends AbstractController {
             ItemForm.kinds(view.rules()),
             view.meetsInPublic() && item.about().isEmpty(),
             /* asksReference= */ false));
-  }
-
-  @GET
-  @Path("motion")
-  public Response motionForm() {
-    return motionOf(open()).flow().show();
-  }
-
-  /** Shows the result for checking, and then records it. */
-  @POST
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  @HasPreview
-  @Path("motion")
-  public Response motion(FormData data) {
-    BusinessView view = open();
-    MotionForm motion = motionOf(view);
-    return motion
-        .flow()
-        .reloading(() -> motionOf(open()).flow())
-        .submit(
-            data,
-            options -> execute(motion.command(data), atMeeting(view, options)),
-            url(view),
-            FlashMessage.MOTION);
-  }
-
-  private MotionForm motionOf(BusinessView view) {
-    return new MotionForm(view, item(view));
-  }
-
-  @GET
-  @Path("action")
-  public Response actionForm() {
-    return actionFlow(open()).show();
-  }
-
-  @POST
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  @Path("action")
-  public Response action(FormData data) {
-    BusinessView view = open();
-    return actionFlow(view)
-        .submit(
-            data,
-            options -> execute(ItemActionForm.command(id, data), options),
-            url(view),
-            FlashMessage.ACTION_ADDED);
-  }
-
-  private FormFlow actionFlow(BusinessView view) {
-    return FormFlow.of(form -> actionPage(view)).controls(ItemActionForm.CONTROLS);
-  }
-
-  private FormPage actionPage(BusinessView view) {
-    require(view.canAdminister());
-    return ItemActionForm.page(view, item(view), businessService.actionOwners(user()));
   }
 
   /** What happened at a meeting is a report once its day is over. */

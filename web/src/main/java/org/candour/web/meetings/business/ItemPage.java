@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.business.BusinessPassages;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.form.Option;
@@ -14,22 +15,19 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.Question.Pick;
 
 /**
- * View model of an item of ordinary business.
+ * View model of a meeting's open item, when it is ordinary business.
  *
  * @param about the case that it is about, with a link if the user can open it
  * @param outcomes the outcomes that the user may record now
  * @param groups the bodies that it can be referred to
- * @param mayDeclare those whose interest the user may record
+ * @param owners the possible owners of an action; none if the user may not add one
  */
 public record ItemPage(
     BusinessView business,
     BusinessView.Item item,
-    String caption,
     String address,
-    String meetingUrl,
     List<Link> about,
     List<Paper> papers,
     List<Motion> motions,
@@ -39,7 +37,8 @@ public record ItemPage(
     List<ReasonView> obstacles,
     List<Option> outcomes,
     List<Option> groups,
-    List<Pick> mayDeclare) {
+    MotionPage motion,
+    List<Option> owners) {
 
   /** A paper. The link is empty if it cannot be opened. */
   public record Paper(long sequence, String name, String size, String href) {}
@@ -62,16 +61,18 @@ public record ItemPage(
 
   public record Action(BusinessView.Action action, String due, String href) {}
 
-  static ItemPage of(
-      BusinessView view, BusinessView.Item item, List<FileView> papers, List<Monitored> monitored) {
+  public static ItemPage of(
+      BusinessView view,
+      BusinessView.Item item,
+      List<FileView> papers,
+      List<Monitored> monitored,
+      List<BusinessService.ActionOwner> owners) {
     Caller caller = view.caller();
     String address = BusinessPages.itemUrl(view, item);
     return new ItemPage(
         view,
         item,
-        BusinessPages.caption(view),
         address,
-        BusinessPages.meetingUrl(view),
         item.about().stream().map(link -> caseLink(link, caller)).toList(),
         papers.stream()
             .filter(file -> file.state() != FileView.State.ERASED)
@@ -86,9 +87,8 @@ public record ItemPage(
             .map(outcome -> new Option(outcome.name(), label(outcome)))
             .toList(),
         otherGroups(view),
-        view.peopleToDeclareFor(item).stream()
-            .map(person -> new Pick(person.value(), view.name(person), false))
-            .toList());
+        new MotionForm(view, item).model(),
+        owners.stream().map(ItemActionForm::option).toList());
   }
 
   private static Link caseLink(BusinessView.CaseLink link, Caller caller) {

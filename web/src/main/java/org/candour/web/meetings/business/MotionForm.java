@@ -1,30 +1,26 @@
 package org.candour.web.meetings.business;
 
-import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.BusinessCommand;
-import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
-import org.candour.domain.quorum.vote.VoteVerdict;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessSitting;
-import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
-/** The form that records a motion: its wording and each voter's ballot. */
+/** The fields that record a motion: its wording and each voter's ballot. */
 record MotionForm(BusinessView view, BusinessView.Item item) {
 
+  private static final String VOTE = "vote-";
   private static final String CASTING = "casting-vote";
 
   private static final String NO_RESULT = "Select whether the motion was carried or lost";
@@ -33,23 +29,30 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
   private static final Control<Boolean> CARRIED =
       Control.choice("carried", List.of("yes", "no"), NO_RESULT).map("yes"::equals);
 
-  FormFlow flow() {
-    return FormFlow.of(form -> page("meetings/business/motion.vm", form.data()))
-        .controls(WORDING, CARRIED.onlyIf(data -> !item.sitting().hasVotingRule()))
+  static boolean hasInput(FormData data) {
+    return fields(data).stream().anyMatch(field -> !data.text(field).isEmpty());
+  }
+
+  static FormData cleared(FormData data) {
+    return BusinessPages.without(data, fields(data));
+  }
+
+  private static List<String> fields(FormData data) {
+    return Stream.concat(
+            Stream.of(WORDING.name(), CARRIED.name(), CASTING),
+            data.after(VOTE).stream().map(VOTE::concat))
+        .toList();
+  }
+
+  /** Adds the motion's checks to a flow. */
+  FormFlow checking(FormFlow flow) {
+    return flow.controls(WORDING, CARRIED.onlyIf(data -> !item.sitting().hasVotingRule()))
         .check(this::checkVotes)
         .refusalAt("votes", "votes")
-        .requiredVersion(view.tag())
-        .preview(data -> page("meetings/business/check.vm", data));
+        .requiredVersion(view.tag());
   }
 
-  private FormPage page(String template, FormData data) {
-    if (!view.canRecord()) {
-      throw new NotFoundException();
-    }
-    return new FormPage(template, BusinessPages.layout(view, "Record a motion"), model(data));
-  }
-
-  private MotionPage model(FormData data) {
+  MotionPage model() {
     BusinessSitting sitting = item.sitting();
     List<MotionPage.Voter> voters = new ArrayList<>();
     sitting
@@ -58,20 +61,7 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
     sitting
         .castingVoter()
         .ifPresent(chair -> voters.add(voter(CASTING, chair, "Casting vote, if there is a tie")));
-    VoteVerdict verdict = sitting.count(votes(data));
-    boolean carried = CARRIED.find(data).orElse(verdict.state() == VoteVerdict.State.CARRIED);
-    return new MotionPage(
-        item.title(),
-        BusinessPages.itemUrl(view, item),
-        view.kind(item),
-        sitting.rules().voting().displayText(),
-        ReasonView.of(sitting.obstacles()),
-        view.isOver(),
-        voters,
-        sitting.hasVotingRule(),
-        carried,
-        verdict.message(),
-        BusinessPassages.votes(verdict.cast(), vote -> view.name(vote.person())));
+    return new MotionPage(sitting.rules().voting().displayText(), voters, sitting.hasVotingRule());
   }
 
   private MotionPage.Voter voter(String field, PersonId person, String seat) {
@@ -120,6 +110,6 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
   }
 
   private static String field(Attendee voter) {
-    return "vote-" + voter.person().value();
+    return VOTE + voter.person().value();
   }
 }

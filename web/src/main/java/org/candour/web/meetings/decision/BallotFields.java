@@ -5,10 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.quorum.Headcount;
 import org.candour.domain.quorum.UncountedAttendee;
@@ -16,8 +18,11 @@ import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.CastingVote;
 import org.candour.domain.quorum.vote.Electorate;
 import org.candour.domain.quorum.vote.Poll;
+import org.candour.domain.quorum.vote.Unanimity;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.quorum.vote.VoteVerdict;
+import org.candour.domain.quorum.vote.Voting;
+import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
@@ -26,13 +31,14 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
 /**
- * The vote fields of an item, one per eligible voter. A person who holds two seats has one vote.
+ * The votes on an item. Where the policy counts them, each voter casts a ballot. Elsewhere the form
+ * asks only who disagreed, and the others are taken to have agreed. A person who holds two seats
+ * has one vote.
  */
 record BallotFields(
     MeetingView meeting,
@@ -42,6 +48,44 @@ record BallotFields(
     FormData formData) {
   private static final String VOTE = "vote-";
   private static final String CASTING = "casting-vote";
+  private static final String DISSENT = "dissent";
+
+  /** The hidden field that lists the voters whom the page showed. */
+  private static final String SHOWN = "voters";
+
+  static boolean hasInput(FormData data) {
+    return !data.all(DISSENT).isEmpty()
+        || data.after(VOTE).stream().anyMatch(voter -> !data.text(VOTE + voter).isEmpty());
+  }
+
+  DecisionPage.Votes model() {
+    return new DecisionPage.Votes(
+        isCounted(),
+        rule(),
+        isCounted() ? list() : List.of(),
+        voters().stream().map(voter -> new Option(voter.person().value(), name(voter))).toList(),
+        withoutVote());
+  }
+
+  /** Returns the voting rule that is enforced, if there is one. */
+  private Optional<Voting> voting() {
+    return constitution()
+        .map(Constitution::voting)
+        .flatMap(
+            voting ->
+                voting instanceof VotingNotSet unset
+                    ? unset.recommended().filter(rule -> unset.adopted())
+                    : Optional.of(voting));
+  }
+
+  private boolean isCounted() {
+    return voting().filter(voting -> !(voting instanceof Unanimity)).isPresent();
+  }
+
+  /** With no ticks, the form does not say who disagreed, so no votes are recorded. */
+  List<Vote> votesInDisagreement() {
+    return hasInput(formData) ? votes() : List.of();
+  }
 
   private Headcount headcount() {
     return constitution()
@@ -56,7 +100,7 @@ record BallotFields(
   }
 
   /** Explains, for each member or deputy who has no vote on this item, why not. */
-  List<String> withoutVote() {
+  private List<String> withoutVote() {
     Set<PersonId> listed = new HashSet<>(voters().stream().map(Attendee::person).toList());
     List<String> reasons = new ArrayList<>();
     for (UncountedAttendee uncounted : headcount().notCounted()) {
@@ -68,7 +112,7 @@ record BallotFields(
     return reasons;
   }
 
-  List<DecisionPage.Ballot> list() {
+  private List<DecisionPage.Ballot> list() {
     return Stream.concat(
             voters().stream()
                 .map(
@@ -99,7 +143,7 @@ record BallotFields(
   }
 
   /** Returns the framework's voting rule as text. */
-  String rule() {
+  private String rule() {
     return constitution().map(rules -> rules.voting().displayText()).orElse("");
   }
 
@@ -138,19 +182,30 @@ record BallotFields(
                 ballot ->
                     !formData.text(ballot.name()).isEmpty()
                         && parseBallot(ballot.name()).findFirst().isEmpty());
-    return unknown
-        ? List.of(FieldError.input("votes", "Choose for, against or abstained for each vote"))
+    if (unknown) {
+      return List.of(FieldError.input("votes", "Choose for, against or abstained for each vote"));
+    }
+    Set<String> voters =
+        voters().stream().map(voter -> voter.person().value()).collect(Collectors.toSet());
+    // Nobody is taken to have agreed unless the page gave the chance to say otherwise.
+    boolean unseen =
+        !isCounted()
+            && formData.fields().containsKey(SHOWN)
+            && !formData.all(SHOWN).containsAll(voters);
+    return unseen || !voters.containsAll(formData.all(DISSENT))
+        ? List.of(
+            FieldError.input(
+                "votes", "The attendance has changed. Check who disagreed, then record this again"))
         : List.of();
   }
 
   /**
-   * Checks that the votes carry the decision, so that the user finds out where they enter them. A
-   * decision that is reported afterwards is flagged instead of refused.
+   * Checks that the votes carry the decision, so that the user finds out where they enter them.
    *
    * @param escalationRule the rule that applies if members disagree
    */
   List<FieldError> checkCarried(Optional<Rule> escalationRule) {
-    if (formData.is("basis", "report") || voters().isEmpty() || constitution().isEmpty()) {
+    if (voters().isEmpty() || constitution().isEmpty()) {
       return List.of();
     }
     Constitution constitution = constitution().orElseThrow();
@@ -173,9 +228,9 @@ record BallotFields(
               escalationRule.or(constitution::votingRule),
               "There is no agreement, because "
                   + whoVoted(Ballot.NO)
-                  + " voted against. "
+                  + " disagreed. "
                   + (escalationRule.isPresent()
-                      ? "Select Change beside the decision, then record a disagreement."
+                      ? "Enter their reasons and select Record a disagreement."
                       : "Record the decision when all members agree."));
     };
   }
@@ -218,35 +273,18 @@ record BallotFields(
   }
 
   private Stream<Ballot> cast(Attendee voter) {
-    return parseBallot(VOTE + voter.person().value());
+    if (isCounted()) {
+      return parseBallot(VOTE + voter.person().value());
+    }
+    List<String> dissent = formData.all(DISSENT);
+    if (dissent.isEmpty() && voting().isEmpty()) {
+      return Stream.empty(); // no vote was needed or taken
+    }
+    return Stream.of(dissent.contains(voter.person().value()) ? Ballot.NO : Ballot.AYE);
   }
 
   private Stream<Ballot> parseBallot(String field) {
     String sent = formData.text(field);
     return Stream.of(Ballot.values()).filter(ballot -> ballot.name().equals(sent));
-  }
-
-  List<AnswerLine> lines() {
-    List<AnswerLine> lines = new ArrayList<>();
-    for (Attendee voter : voters()) {
-      lines.add(
-          new AnswerLine(
-              name(voter),
-              cast(voter).map(BallotFields::label).findFirst().orElse("Did not vote")));
-    }
-    Optional<Attendee> chair = castingVoter().findFirst();
-    Optional<Ballot> casting = parseBallot(CASTING).findFirst();
-    if (chair.isPresent() && casting.isPresent()) {
-      lines.add(new AnswerLine(name(chair.get()) + ", casting vote", label(casting.get())));
-    }
-    return lines;
-  }
-
-  private static String label(Ballot ballot) {
-    return switch (ballot) {
-      case AYE -> "For";
-      case NO -> "Against (recorded as dissent)";
-      case ABSTAIN -> "Abstained";
-    };
   }
 }

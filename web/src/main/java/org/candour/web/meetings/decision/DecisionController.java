@@ -1,9 +1,7 @@
 package org.candour.web.meetings.decision;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -11,94 +9,138 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.cases.CaseService;
-import org.candour.application.common.store.ReadKind;
-import org.candour.application.meetings.MeetingService;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.meetings.MeetingView;
-import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.meetings.AbstractMeetingController;
 import org.candour.web.meetings.MeetingPage;
+import org.candour.web.meetings.MeetingScreen;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Decides an item at a meeting: choose the option, enter the answers and votes, check them and
- * submit.
- */
+/** A meeting's page with a case open: its decision, interests and guests. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/items/{item}")
 @Controller
 @RequestScoped
-public class DecisionController extends AbstractController {
-  @Inject CaseService caseService;
-  @Inject MeetingService meetingService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
+public class DecisionController extends AbstractMeetingController {
+  private static final String NO_GUEST = "Select a person to invite";
+  private static final Control<PersonId> GUEST =
+      Control.text("guest").parse(PersonId::of, NO_GUEST).required(NO_GUEST);
+  private static final Control<PersonId> UNINVITED =
+      Control.text("uninvite").parse(PersonId::of, "Select an invitation to withdraw");
 
   @PathParam("item")
   String item = "";
 
   @GET
-  public Response form(
-      @QueryParam("option") @DefaultValue("") String option,
-      @QueryParam("basis") @DefaultValue("") String basis,
-      @QueryParam("stage") @DefaultValue("") String stage) {
-    FormData data = FormData.empty().with("option", option).with("basis", basis);
-    DecisionForm form = open();
-    if (stage.isEmpty() && form.option().find(data).isEmpty()) {
-      return form.choiceFlow().show(data);
-    }
-    return form.choiceFlow().ifValid(data, () -> form.decisionFlow().show(form.prefill(data)));
+  public Response show(@QueryParam("done") @Nullable String done) {
+    return showPage(done);
   }
 
   @POST
-  @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(FormData data) {
-    DecisionForm form = open();
-    return form.decisionFlow()
-        .reloading(() -> open().decisionFlow())
-        .submit(
-            data,
-            options -> meetingService.execute(user(), body, meeting, form.command(data), options),
-            MeetingPage.address(form.meeting()),
-            FlashMessage.DECIDED);
+  public Response submit(FormData data) {
+    return submitPage(data);
   }
 
+  /** A disagreement is recorded on the meeting's page. */
   @GET
   @Path("disagree")
   public Response disagreement() {
-    return open().disagreementFlow().show();
+    return PageResponses.redirectTo(load().open().orElseThrow().url());
   }
 
-  @POST
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  @Path("disagree")
-  public Response disagree(FormData data) {
-    DecisionForm form = open();
-    return form.disagreementFlow()
-        .reloading(() -> open().disagreementFlow())
+  @Override
+  protected String item() {
+    return item;
+  }
+
+  @Override
+  protected boolean hasInput(MeetingScreen screen, FormData data) {
+    return DecisionForm.hasInput(data);
+  }
+
+  @Override
+  protected Response record(MeetingScreen screen, FormData data) {
+    if (!data.text(UNINVITED.name()).isEmpty()) {
+      return aboutPerson(
+          screen, data, UNINVITED, AgendaCommand.EndInvitation::new, FlashMessage.INVITED);
+    }
+    return switch (data.text(BUTTON)) {
+      case "interest" ->
+          aboutPerson(
+              screen, data, WITHDRAWING, AgendaCommand.DeclareInterest::new, FlashMessage.INTEREST);
+      case "invite" ->
+          aboutPerson(screen, data, GUEST, AgendaCommand.Invite::new, FlashMessage.INVITED);
+      default -> conclude(screen, decisionForm(screen).orElseThrow(NotFoundException::new), data);
+    };
+  }
+
+  private Response aboutPerson(
+      MeetingScreen screen,
+      FormData data,
+      Control<PersonId> person,
+      BiFunction<String, PersonId, MeetingCommand> command,
+      FlashMessage message) {
+    return flow(screen, person)
+        .submit(
+            data,
+            options -> execute(command.apply(item, person.get(data)), CommandOptions.now()),
+            view -> stay(data.with(person.name(), ""), message));
+  }
+
+  private Response conclude(MeetingScreen screen, DecisionForm form, FormData sent) {
+    FormData data = form.withSuggestions(sent);
+    FormFlow flow =
+        flow(screen)
+            .requiredVersion(screen.view().tag())
+            .refusals(reasons -> reasons.stream().map(form::toFieldError).toList());
+    String url = MeetingPage.address(screen.view()) + Urls.of("items", item);
+    if (data.is(BUTTON, "disagree")) {
+      return flow.check(form::checkDisagreement)
+          .submit(
+              data,
+              options -> execute(form.disagreement(data), form.timed(options)),
+              view -> confirm(view, url, FlashMessage.DISAGREED));
+    }
+    flow.check(form::checkAnswers);
+    if (data.is(BUTTON, "report")) {
+      return flow.submit(
+          data,
+          options -> execute(form.command(data), form.reported(options)),
+          view -> confirm(view, url, FlashMessage.DECIDED));
+    }
+    return flow.check(form::checkSitting)
         .submit(
             data,
             options ->
-                meetingService.execute(user(), body, meeting, form.disagreement(data), options),
-            MeetingPage.address(form.meeting()),
-            FlashMessage.DISAGREED);
+                meetingService.decide(
+                    user(), body, meeting, form.command(data), form.timed(options)),
+            view -> confirm(view, url, FlashMessage.DECIDED));
   }
 
-  private DecisionForm open() {
-    MeetingView meetingView = openMeeting(body, meeting);
-    ItemStanding standing = meetingView.status().item(item).orElseThrow(NotFoundException::new);
-    return meetingView
-        .label(standing)
-        .flatMap(label -> caseService.view(user(), label.reference(), ReadKind.CASE))
-        .flatMap(caseView -> DecisionForm.of(meetingView, standing, caseView))
-        .orElseThrow(NotFoundException::new);
+  /**
+   * Goes on to the next item, unless the outcome has no effect yet, which its own item explains.
+   */
+  private Response confirm(MeetingView view, String itemUrl, FlashMessage message) {
+    return view.caseItems().outcomeWarnings().getOrDefault(item, List.of()).isEmpty()
+        ? PageResponses.redirectTo(MeetingPage.address(view), message)
+        : PageResponses.redirectTo(itemUrl, FlashMessage.OUTCOME_WITHOUT_EFFECT);
+  }
+
+  private Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {
+    return meetingService.execute(user(), body, meeting, command, options);
   }
 }

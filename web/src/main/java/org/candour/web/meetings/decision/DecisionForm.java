@@ -1,70 +1,96 @@
 package org.candour.web.meetings.decision;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.reviews.reports.RecordedAnswers;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.form.Option;
-import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
-import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.TestView;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.OptionView;
-import org.candour.web.common.form.Question;
-import org.candour.web.meetings.ChallengeView;
-import org.candour.web.meetings.MeetingPage;
 import org.candour.web.reviews.documents.StepDocuments;
 
-/** The forms for a decision at a meeting: their pages, their checks and the resulting commands. */
-record DecisionForm(
+/** The decision on a meeting's open case: its part of the page, its checks and its commands. */
+public record DecisionForm(
     MeetingView meeting,
     ItemStanding item,
     CaseView view,
     ReviewStatus review,
-    Step.Decision step) {
-  private static final Control<String> DISAGREEMENT =
-      Control.narrative("reason", "The reason").required("Say what is not agreed");
-  private static final Control<EventTime> DECIDED_ON =
-      Control.dateTime("happened", "The date it happened")
-          .onlyIf(data -> data.is("basis", "report"));
+    Step.Decision step,
+    Instant now) {
 
-  static Optional<DecisionForm> of(MeetingView meeting, ItemStanding item, CaseView view) {
+  /** The reasons of those who disagreed, whether or not the decision was made in spite of them. */
+  private static final Control<String> DISSENT = Control.narrative("reason", "The reasons");
+
+  public static Optional<DecisionForm> of(
+      MeetingView meeting, ItemStanding item, CaseView view, Instant now) {
     Optional<ReviewStatus> review = view.assessment().review(item.review());
     return review
         .flatMap(status -> status.type().step(item.step()))
         .flatMap(DecisionForm::asDecision)
-        .map(step -> new DecisionForm(meeting, item, view, review.orElseThrow(), step));
+        .map(step -> new DecisionForm(meeting, item, view, review.orElseThrow(), step, now));
+  }
+
+  /** Whether the page could need the form. Otherwise the case is not opened, which is logged. */
+  public static boolean mayBeShown(
+      MeetingView meeting, ItemStanding item, Instant now, FormData data) {
+    boolean doubted =
+        !meeting.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()).isEmpty();
+    return hasInput(data)
+        || (meeting.canRecordAttendance()
+            && !meeting.caller().closed()
+            && !meeting.status().cancelled()
+            && meeting.hasBegun(now)
+            && (item.concluded().isEmpty() || doubted));
+  }
+
+  /**
+   * A concluded item has the form only while it can be decided again, or to keep what was typed.
+   */
+  public boolean isShown(FormData data) {
+    return view.toDeclare().isEmpty()
+        && (hasInput(data) || item.concluded().isEmpty() || offer().isPresent());
+  }
+
+  static boolean hasInput(FormData data) {
+    return !data.text("option").isEmpty()
+        || !data.text(DISSENT.name()).isEmpty()
+        || DecisionQuestions.hasInput(data)
+        || BallotFields.hasInput(data);
   }
 
   /**
@@ -93,77 +119,32 @@ record DecisionForm(
     return review.type().step(step.id()).filter(Step.Endorsement.class::isInstance).isPresent();
   }
 
-  /** The choice of an option, which records nothing. */
-  FormFlow choiceFlow() {
-    return FormFlow.of(form -> page("meetings/decision/choose.vm", form)).controls(option());
+  private Control<DecisionOption> option() {
+    return Control.choice("option", step.options(), DecisionOption::id, "Select the outcome");
   }
 
-  /** The answers and votes for the chosen option, and then their check. */
-  FormFlow decisionFlow() {
-    return commandFlow("meetings/decision/answer.vm")
-        .controls(option())
-        .check(data -> FormAnswers.allowingDepartures(questions(data), data).errors())
-        .check(this::checkSitting)
-        .acceptingPastEvent()
-        .preview(this::checkPage);
+  private DecisionQuestions questions() {
+    return new DecisionQuestions(this);
   }
 
-  FormFlow disagreementFlow() {
-    return commandFlow("meetings/decision/disagree.vm")
-        .controls(DISAGREEMENT)
-        .check(data -> ballots(data).validate())
-        .acceptingPastEvent();
-  }
-
-  private FormFlow commandFlow(String template) {
-    return FormFlow.of(form -> page(template, form))
-        .requiredVersion(meeting.tag())
-        .refusals(reasons -> reasons.stream().map(this::toFieldError).toList());
-  }
-
-  Control<DecisionOption> option() {
-    return Control.choice("option", step.options(), DecisionOption::id, "Choose what is decided");
-  }
-
-  FormPage checkPage(FormData data) {
-    return page("meetings/decision/check.vm", new FormView(data, List.of(), meeting.tag()));
-  }
-
-  private FormPage page(String template, FormView form) {
-    return new FormPage(
-        template, MeetingPage.subpage(meeting.caller(), meeting, step.name()), model(form));
-  }
-
-  DecisionPage model(FormView form) {
-    FormData data = form.data();
-    String meetingUrl = MeetingPage.address(meeting);
-    BallotFields ballots = ballots(data);
-    List<Question> questions =
-        questions(data).stream()
-            .map(
-                question ->
-                    StepDocuments.question(view, review.review(), question, data, form.errors()))
-            .toList();
+  public DecisionPage model(FormView form) {
+    Stream<Rule> rules =
+        Stream.concat(
+            Stream.of(step.rule()),
+            questions().all().stream().flatMap(question -> question.rule().stream()));
     return new DecisionPage(
-        CaseHeader.name(view),
-        step.name(),
-        meetingUrl + Urls.of("items", item.item()),
-        meetingUrl,
-        ReasonView.of(step.rule()),
         background(),
         readiness(form),
-        options(data),
-        option().find(data).map(DecisionOption::label).orElse(""),
-        new DecisionPage.Answers(questions, adoptable(data), answers(data)),
-        new DecisionPage.Votes(
-            ballots.rule(), ballots.list(), ballots.withoutVote(), ballots.lines()),
-        escalatesTo());
+        options(form.data()),
+        questions().model(form),
+        ballots(form.data()).model(),
+        escalatesTo(),
+        rules.map(ReasonView::of).distinct().toList());
   }
 
   private DecisionPage.Background background() {
     return new DecisionPage.Background(
         settles(),
-        ChallengeView.unanswered(view),
         OutstandingReturnsWarning.of(view, item.review()),
         EarlierDecision.answeredBy(view, review, step.id()),
         PlanSummary.of(view, item.review(), step),
@@ -175,19 +156,20 @@ record DecisionForm(
             .toList());
   }
 
+  /** What the engine would refuse today says nothing of a meeting whose day is over. */
   private DecisionPage.Readiness readiness(FormView form) {
-    List<String> outstanding =
-        obstacles(form.data()).stream()
-            .map(reason -> reason.message() + reason.remedy().map(" "::concat).orElse(""))
-            .map(text -> text.replaceFirst("\\.$", ""))
-            .toList();
-    List<Reason> refused = offer().map(Offer::refused).orElse(List.of());
+    List<Reason> refused =
+        meeting.isOver(now) ? List.of() : offer().map(Offer::refused).orElse(List.of());
+    boolean breaksRule =
+        form.errors().stream()
+            .anyMatch(
+                error ->
+                    !error.reason().rule().isEmpty()
+                        && !error.control().startsWith(FormAnswers.ANSWER));
     return new DecisionPage.Readiness(
-        outstanding,
-        item.quorum().message(),
-        item.quorum().allows(),
         ReasonView.of(refused),
-        form.asksWhy() || refused.stream().anyMatch(ReasonView::isOverridableByAnyUser));
+        form.asksWhy() || refused.stream().anyMatch(ReasonView::isOverridableByAnyUser),
+        meeting.status().attended() && (breaksRule || !item.quorum().allows()));
   }
 
   /**
@@ -266,52 +248,61 @@ record DecisionForm(
         .toList();
   }
 
-  private List<PathwayQuestion> questions(FormData data) {
-    return step.questions().stream()
-        .filter(step.items()::shows)
-        .filter(question -> question.applies(data.text("option"), view.assessment().facts()))
-        .map(question -> question.in(view.assessment().facts()))
-        .toList();
+  FormData withSuggestions(FormData data) {
+    return questions().withSuggestions(data);
   }
 
-  private List<Option> adoptable(FormData data) {
-    AdoptableReports reports = new AdoptableReports(view, item, escalationLevel().isPresent());
-    return reports.of(data.text("option")).stream()
-        .map(
-            entry ->
-                new Option(
-                    Long.toString(entry.sequence()),
-                    "Entry " + entry.sequence() + ", " + entry.metadata().happened().displayText()))
-        .toList();
-  }
-
-  private List<AnswerLine> answers(FormData data) {
-    List<AnswerLine> lines = new ArrayList<>();
-    lines.addAll(
-        AnswerLine.of(
-            questions(data).stream().map(PathwayQuestion::field).toList(),
-            FormAnswers.of(questions(data), data).values()));
-    DECIDED_ON
-        .find(data)
-        .ifPresent(time -> lines.add(new AnswerLine("Date of the decision", time.displayText())));
-    return lines;
-  }
-
-  /** Checks the declarations, the chair and the votes. */
-  List<FieldError> checkSitting(FormData data) {
+  List<FieldError> checkAnswers(FormData data) {
     List<FieldError> errors = new ArrayList<>();
-    for (Reason reason : obstacles(data)) {
-      errors.add(FieldError.of(reason, reason.field().filter("votes"::equals).orElse("")));
-    }
-    BallotFields ballots = ballots(data);
-    List<FieldError> invalidVotes = ballots.validate();
-    errors.addAll(invalidVotes.isEmpty() ? ballots.checkCarried(escalationRule()) : invalidVotes);
+    option().error(data).ifPresent(errors::add);
+    errors.addAll(
+        FormAnswers.allowingDepartures(questions().forOutcome(data.text("option")), data).errors());
+    errors.addAll(ballots(data).validate());
+    DISSENT.error(data).ifPresent(errors::add);
+    CommandOptionFields.OVERRIDE_REASON.error(data).ifPresent(errors::add);
     return errors;
   }
 
-  /** Warns before the check page. A decision that is reported afterwards is flagged instead. */
-  private List<Reason> obstacles(FormData data) {
-    return data.is("basis", "report") ? List.of() : ballots(data).obstacles(view.reference());
+  List<FieldError> checkDisagreement(FormData data) {
+    List<FieldError> errors = new ArrayList<>(ballots(data).validate());
+    DISSENT
+        .required("Enter what members disagree about, and why")
+        .error(data)
+        .ifPresent(errors::add);
+    CommandOptionFields.OVERRIDE_REASON.error(data).ifPresent(errors::add);
+    return errors;
+  }
+
+  /**
+   * Checks the declarations, the chair and the votes, naming the people concerned. Once the day is
+   * over, a missing declaration is flagged instead.
+   */
+  List<FieldError> checkSitting(FormData data) {
+    BallotFields ballots = ballots(data);
+    List<FieldError> errors = new ArrayList<>();
+    if (!meeting.isOver(now)) {
+      ballots
+          .obstacles(view.reference())
+          .forEach(
+              reason ->
+                  errors.add(
+                      FieldError.of(
+                          reason,
+                          reason.field().equals(Optional.of("chair")) ? "chair" : "declared")));
+    }
+    if (ballots.validate().isEmpty()) {
+      errors.addAll(ballots.checkCarried(escalationRule()));
+    }
+    return errors;
+  }
+
+  /** Once the day of the meeting is over, its outcome is a report of what happened on that day. */
+  CommandOptions timed(CommandOptions options) {
+    return meeting.isOver(now) ? reported(options) : options;
+  }
+
+  CommandOptions reported(CommandOptions options) {
+    return options.reportedAt(new OnDate(meeting.status().startsAt().day()));
   }
 
   private Optional<Rule> escalationRule() {
@@ -320,18 +311,8 @@ record DecisionForm(
         .map(EscalationPath::rule);
   }
 
-  /** Adds the answers that the record already holds, for the user to edit. */
-  FormData prefill(FormData chosen) {
-    RecordedAnswers recorded = new RecordedAnswers(view, review, item.sitting(), meeting.names());
-    FormData data = chosen;
-    for (Map.Entry<String, String> answer : recorded.suggestions(questions(chosen)).entrySet()) {
-      data = data.with(FormAnswers.ANSWER + answer.getKey(), answer.getValue());
-    }
-    return data;
-  }
-
   /** Maps a refusal reason from the engine to the field it concerns. */
-  private FieldError toFieldError(Reason reason) {
+  FieldError toFieldError(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
         step.questions().stream().anyMatch(question -> question.field().id().equals(field));
@@ -340,27 +321,29 @@ record DecisionForm(
 
   private static String ownField(String field) {
     return switch (field) {
-      case "votes", "reason", "why" -> field;
-      case "happened" -> "basis";
+      case "votes", "reason", "why", "option", "chair", "attendance" -> field;
+      case DecisionEvent.DISSENT -> DISSENT.name();
       default -> "";
     };
   }
 
-  MeetingCommand command(FormData data) {
+  /** A decision adopts the last report of the same outcome that had no effect, if there is one. */
+  AgendaCommand.DecideItem command(FormData data) {
+    String option = data.text("option");
+    Map<String, Value> answers =
+        new HashMap<>(FormAnswers.of(questions().forOutcome(option), data).values());
+    DISSENT
+        .find(data)
+        .ifPresent(reasons -> answers.put(DecisionEvent.DISSENT, new Value.Text(reasons)));
     Optional<Long> adopts =
-        Optional.of(data.text("adopts"))
-            .filter(sequenceNumber -> sequenceNumber.matches("\\d{1,9}"))
-            .map(Long::valueOf);
+        new AdoptableReports(view, item, escalationLevel().isPresent())
+            .of(option).stream().map(JournalEntry::sequence).reduce((earlier, later) -> later);
     return new AgendaCommand.DecideItem(
-        item.item(),
-        data.text("option"),
-        FormAnswers.of(questions(data), data).values(),
-        ballots(data).votes(),
-        adopts);
+        item.item(), option, answers, ballots(data).votes(), adopts);
   }
 
   MeetingCommand disagreement(FormData data) {
     return new AgendaCommand.DisagreeOnItem(
-        item.item(), DISAGREEMENT.get(data), ballots(data).votes());
+        item.item(), DISSENT.get(data), ballots(data).votesInDisagreement());
   }
 }

@@ -6,44 +6,37 @@ import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
-import org.candour.web.meetings.ChallengeView;
 import org.candour.web.reviews.documents.StepDocuments;
 
 /**
- * View model of the stages of a decision: options, questions, votes and the final check.
+ * View model of the decision on a meeting's open case.
  *
- * @param chosen the label of the chosen option; empty until there is one
  * @param escalatesTo where a disagreement is escalated; empty if the framework sets no path or
  *     there is no higher level
+ * @param sources the rules behind the decision and its questions
  */
 public record DecisionPage(
-    String caseTitle,
-    String step,
-    String action,
-    String back,
-    ReasonView rule,
     Background background,
     Readiness readiness,
     List<OptionView> options,
-    String chosen,
-    Answers answers,
+    Questions questions,
     Votes votes,
-    String escalatesTo) {
+    String escalatesTo,
+    List<ReasonView> sources) {
 
   /**
    * What the members should know before they decide.
    *
    * @param settles the disagreement that the decision settles; empty for an ordinary decision
-   * @param challenges the scrutineer's unanswered challenges in the case
    * @param notAnswered warnings about outstanding returns
    * @param earlier the decisions that this one responds to
-   * @param tests the review criteria, with their findings
+   * @param tests the review criteria, with what the case details say of each
    */
   public record Background(
       String settles,
-      List<ChallengeView> challenges,
       List<String> notAnswered,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
@@ -53,34 +46,50 @@ public record DecisionPage(
   /**
    * Whether the decision can be made now.
    *
-   * @param outstanding what must be recorded at the meeting first
-   * @param quorum the quorum status, as text
    * @param refused why the procedure does not allow it
    * @param asksWhy whether to ask why the procedure is not followed
+   * @param offersReport whether to offer to record a decision that broke the rules
    */
-  public record Readiness(
-      List<String> outstanding,
-      String quorum,
-      boolean quorate,
-      List<ReasonView> refused,
-      boolean asksWhy) {}
+  public record Readiness(List<ReasonView> refused, boolean asksWhy, boolean offersReport) {}
 
   /**
-   * The questions of the chosen option.
+   * The step's questions, in the order of the page.
    *
-   * @param adoptable the reports without effect that this decision may adopt
-   * @param lines the answers, for checking
+   * @param criteria the questions of yes or no with which the step begins
+   * @param others the reasons, then the rest
+   * @param fromRecord those that start with an answer from the record
+   * @param suggestions those answers, which the form sends back to show that they were not edited
    */
-  public record Answers(List<Question> questions, List<Option> adoptable, List<AnswerLine> lines) {}
+  public record Questions(
+      List<Question> criteria,
+      List<Asked> others,
+      List<Question> fromRecord,
+      List<FormData.HiddenField> suggestions) {
+    public boolean hasErrorFromRecord() {
+      return fromRecord.stream().anyMatch(question -> !question.error().isEmpty());
+    }
+  }
+
+  /**
+   * A question, with the outcomes for which it is asked.
+   *
+   * @param outcomes their positions among the options, from 1; none if it is always asked
+   * @param onlyFor their labels, in words
+   */
+  public record Asked(Question question, List<Integer> outcomes, String onlyFor) {}
 
   /**
    * The votes.
    *
+   * @param counted whether each voter casts a ballot; otherwise only dissent is recorded
    * @param withoutVote why each member who is present but has no vote has none
-   * @param lines the votes cast, for checking
    */
   public record Votes(
-      String rule, List<Ballot> ballots, List<String> withoutVote, List<AnswerLine> lines) {}
+      boolean counted,
+      String rule,
+      List<Ballot> ballots,
+      List<Option> voters,
+      List<String> withoutVote) {}
 
   /** One voter's field. */
   public record Ballot(String name, String label, String seat) {}

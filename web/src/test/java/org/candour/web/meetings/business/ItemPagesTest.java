@@ -3,14 +3,12 @@ package org.candour.web.meetings.business;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.Page;
-import org.candour.web.common.form.FormData;
+import org.candour.web.meetings.MeetingPages;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,18 +27,13 @@ class ItemPagesTest {
     for (String body : scenes.framework.bodies().keySet()) {
       BusinessView view = scenes.business(body);
       BusinessView.Item item = view.item("i1").orElseThrow();
-      Page layout = BusinessPages.layout(view, "Agenda item");
-      MotionForm form = new MotionForm(view, item);
-
       String page =
-          TestPageRenderer.page(
-              "meetings/business/item.vm", layout, ItemPage.of(view, item, List.of(), List.of()));
-      String motion = TestPageRenderer.submitted(form.flow(), FormData.empty());
+          MeetingPages.html(view, "i1", TestPageRenderer.formData("wording", "That we agree."));
 
       assertThat(page).as(body).contains("Budget &lt;2027&gt;", "Deferred to the next meeting");
       assertThat(page.contains("Exempt: Tenders.")).as(body).isEqualTo(view.meetsInPublic());
-      assertThat(motion).as(body).contains("Enter the wording of the motion");
-      assertThat(motion.contains("What result did the chair declare?"))
+      assertThat(page).as(body).contains("That we agree.");
+      assertThat(page.contains("What result did the chair declare?"))
           .as(body)
           .isNotEqualTo(item.sitting().hasVotingRule());
     }

@@ -8,18 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Poll;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -28,10 +29,10 @@ import org.candour.engine.Engine;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.validation.Proposal;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
+import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,7 +46,9 @@ class DecisionAtMeetingTest {
       new MultivaluedHashMap<>(Map.of("option", "lcspr"));
 
   private DecisionForm form() {
-    return DecisionForm.of(meeting, meeting.status().items().get(0), kent.view()).orElseThrow();
+    return DecisionForm.of(
+            meeting, meeting.status().items().get(0), kent.view(), CasePageFixture.NOW)
+        .orElseThrow();
   }
 
   private FormData data() {
@@ -61,24 +64,44 @@ class DecisionAtMeetingTest {
   }
 
   @Test
-  void names_the_people_whose_votes_stop_the_decision() {
-    List<DecisionPage.Ballot> ballots = page().votes().ballots();
-    assertThat(votesError()).startsWith("Select how").contains(ballots.get(0).label());
-
-    ballots.forEach(ballot -> fields.putSingle(ballot.name(), "AYE"));
+  void takes_those_who_did_not_disagree_to_have_agreed() {
+    List<Option> voters = page().votes().voters();
     assertThat(votesError()).isEmpty();
+    assertThat(form().command(data()).votes())
+        .hasSameSizeAs(voters)
+        .allMatch(vote -> vote.ballot() == Ballot.AYE);
 
-    fields.putSingle(ballots.get(0).name(), "NO");
-    assertThat(votesError()).contains(ballots.get(0).label() + " voted against");
-
-    fields.putSingle(ballots.get(0).name(), "ABSTAIN");
-    assertThat(votesError()).contains(ballots.get(0).label() + " abstained");
+    fields.putSingle("dissent", voters.get(0).id());
+    assertThat(votesError())
+        .contains(voters.get(0).label() + " disagreed", "Record a disagreement");
   }
 
   @Test
-  void needs_no_votes_for_a_decision_that_is_reported_afterwards() {
-    fields.putSingle("basis", "report");
-    assertThat(votesError()).isEmpty();
+  void asks_again_if_someone_would_agree_whom_the_page_did_not_list() {
+    fields.putSingle("voters", "");
+
+    assertThat(FieldError.messageFor("votes", form().checkAnswers(data())))
+        .startsWith("The attendance has changed");
+  }
+
+  @Test
+  void puts_the_criteria_first_and_the_reasons_before_the_other_questions() {
+    assertThat(page().questions().criteria()).isNotEmpty().allMatch(Question::isYesOrNo);
+    assertThat(page().questions().others().get(0).question().name()).isEqualTo("answer-reasons");
+  }
+
+  @Test
+  void refreshes_an_answer_from_the_record_unless_it_was_edited() {
+    FormData stale =
+        data().with("answer-who-decided", "Ann").with("suggested-answer-who-decided", "Ann");
+
+    assertThat(form().withSuggestions(stale).text("answer-who-decided"))
+        .contains(page().votes().voters().get(0).label());
+    assertThat(
+            form()
+                .withSuggestions(stale.with("answer-who-decided", "Bea"))
+                .text("answer-who-decided"))
+        .isEqualTo("Bea");
   }
 
   @Test
@@ -101,14 +124,14 @@ class DecisionAtMeetingTest {
             Optional.of("nothing-held"),
             Map.of()));
 
-    FormData filled = form().prefill(data());
+    FormData filled = form().withSuggestions(data());
 
     assertThat(filled.text("answer-agencies-involved"))
         .contains("Made the referral", "Attended the meeting");
     assertThat(filled.text("answer-agencies-involved") + filled.text("answer-agencies-missing"))
         .contains("Nil return", "No return received")
         .doesNotContain("Sent a return");
-    assertThat(filled.text("answer-who-decided")).contains(page().votes().ballots().get(0).label());
+    assertThat(filled.text("answer-who-decided")).contains(page().votes().voters().get(0).label());
     assertThat(filled.text("answer-reasons")).isEmpty();
   }
 
@@ -141,18 +164,17 @@ class DecisionAtMeetingTest {
             false,
             Map.of());
     DecisionForm form =
-        DecisionForm.of(undeclared, meeting.status().items().get(0), kent.view()).orElseThrow();
-    assertThat(FieldError.messageFor("votes", form.checkSitting(data())))
+        DecisionForm.of(
+                undeclared, meeting.status().items().get(0), kent.view(), CasePageFixture.NOW)
+            .orElseThrow();
+    assertThat(FieldError.messageFor("declared", form.checkSitting(data())))
         .startsWith("Amara Cole must declare any interests");
   }
 
   @Test
   void needs_a_chair_where_the_policy_names_one() {
-    assertThat(FieldError.messageFor("", form().checkSitting(data())))
+    assertThat(FieldError.messageFor("chair", form().checkSitting(data())))
         .startsWith("Record who is chairing");
-    assertThat(page().readiness().outstanding()).singleElement().asString().contains("chairing");
-    fields.putSingle("basis", "report");
-    assertThat(FieldError.messageFor("", form().checkSitting(data()))).isEmpty();
   }
 
   @Test
@@ -176,18 +198,17 @@ class DecisionAtMeetingTest {
             first.mode(),
             "Sam Second",
             first.terms()));
-    present.forEach(a -> fields.putSingle("vote-" + a.person().value(), "AYE"));
     DecisionForm form =
-        DecisionForm.of(meeting, attendedBy(item, present), kent.view()).orElseThrow();
+        DecisionForm.of(meeting, attendedBy(item, present), kent.view(), CasePageFixture.NOW)
+            .orElseThrow();
 
-    assertThat(((AgendaCommand.DecideItem) form.command(data())).votes())
+    assertThat(form.command(data()).votes())
         .extracting(vote -> vote.person().value())
         .contains(first.person().value())
         .doesNotContain("second");
     assertThat(FieldError.messageFor("votes", form.checkSitting(data()))).isEmpty();
-    assertThat(TestPageRenderer.html(form.decisionFlow().show(data())))
-        .contains("Sam Second is attending for a place that is already filled.")
-        .doesNotContain("name=\"vote-second\" type=\"radio\"");
+    assertThat(form.model(FormView.empty()).votes().withoutVote())
+        .contains("Sam Second is attending for a place that is already filled.");
   }
 
   @ParameterizedTest

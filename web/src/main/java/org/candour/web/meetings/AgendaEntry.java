@@ -1,0 +1,82 @@
+package org.candour.web.meetings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.web.common.Urls;
+
+/**
+ * A line of a meeting's agenda.
+ *
+ * @param number its place on the agenda; 0 if it has been removed
+ * @param url the meeting's page with this item open
+ * @param status how it ended; empty until it has been taken
+ */
+public record AgendaEntry(
+    String id,
+    int number,
+    String title,
+    String url,
+    String detail,
+    String status,
+    String colour,
+    boolean isCase) {
+
+  /** Returns the items in the order of the pack and the minutes, and then any that were removed. */
+  static List<AgendaEntry> all(MeetingView view, Optional<BusinessView> business) {
+    List<AgendaEntry> entries = new ArrayList<>();
+    business.ifPresent(
+        ordinary ->
+            ordinary
+                .agenda()
+                .forEach(
+                    item -> entries.add(BusinessPanel.entry(ordinary, item, entries.size() + 1))));
+    view.status().items().forEach(item -> entries.add(of(view, item, entries.size() + 1)));
+    business.ifPresent(
+        ordinary ->
+            ordinary.items().stream()
+                .filter(item -> item.item().hasOutcome(ItemOutcome.REMOVED))
+                .forEach(item -> entries.add(BusinessPanel.entry(ordinary, item, 0))));
+    return entries;
+  }
+
+  /** Returns the item that the page opens on: a case to decide, or else whatever comes next. */
+  static Optional<AgendaEntry> next(List<AgendaEntry> entries) {
+    List<AgendaEntry> untaken = entries.stream().filter(entry -> entry.status().isEmpty()).toList();
+    return Stream.of(
+            untaken.stream().filter(AgendaEntry::isCase),
+            entries.stream().filter(AgendaEntry::isCase).filter(entry -> untaken.isEmpty()),
+            untaken.stream(),
+            entries.stream().filter(entry -> entry.number() > 0))
+        .flatMap(candidates -> candidates)
+        .findFirst();
+  }
+
+  private static AgendaEntry of(MeetingView view, ItemStanding item, int number) {
+    MeetingView.CaseLabel label = view.label(item).orElseThrow();
+    Optional<String> subject = Optional.ofNullable(view.caseItems().subjects().get(item.item()));
+    String outcome = CaseItemPanel.outcome(view, item);
+    boolean doubted =
+        !view.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()).isEmpty();
+    String status = doubted ? "Awaiting confirmation" : "Concluded";
+    return new AgendaEntry(
+        item.item(),
+        number,
+        subject.orElse(label.title()),
+        MeetingPage.address(view) + Urls.of("items", item.item()),
+        (outcome.isEmpty() ? label.stepName() : outcome)
+            + (subject.isPresent() ? ", " + label.reference() : ""),
+        outcome.isEmpty() ? "" : status,
+        doubted ? "yellow" : "green",
+        true);
+  }
+
+  public String numbered() {
+    return number == 0 ? title : number + ". " + title;
+  }
+}

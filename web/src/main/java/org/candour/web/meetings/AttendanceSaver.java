@@ -1,0 +1,77 @@
+package org.candour.web.meetings;
+
+import jakarta.ws.rs.NotFoundException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.candour.application.cases.access.AccessService;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.meetings.MeetingService;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+
+/**
+ * Saves the attendance table. Each arrival, departure and declaration is a command of its own, so a
+ * refusal does not affect the others.
+ *
+ * @param reload loads the meeting again, with the same item open
+ */
+record AttendanceSaver(
+    MeetingService meetings, AccessService access, Supplier<MeetingScreen> reload) {
+
+  /** The meeting afterwards, and what was refused. */
+  record Result(MeetingScreen screen, List<FieldError> errors) {}
+
+  Result save(MeetingScreen before, FormData data) {
+    List<FieldError> errors = new ArrayList<>();
+    AttendanceForm form = new AttendanceForm(before, data);
+    List<AttendanceForm.Change> changes = form.changes();
+    changes.forEach(change -> errors.addAll(execute(before.view(), change)));
+    form.declared().forEach(person -> errors.addAll(declare(before.view(), person)));
+    MeetingScreen arrived = changes.isEmpty() && form.declared().isEmpty() ? before : reload.get();
+    Optional<AttendanceForm.Change> chair = new AttendanceForm(arrived, data).chair();
+    chair.ifPresent(change -> errors.addAll(execute(arrived.view(), change)));
+    return new Result(chair.isPresent() ? reload.get() : arrived, errors);
+  }
+
+  private List<FieldError> execute(MeetingView view, AttendanceForm.Change change) {
+    return refusals(
+        meetings.execute(
+            view.caller().user(),
+            view.status().body(),
+            view.status().meeting(),
+            change.command(),
+            change.options()),
+        change.control());
+  }
+
+  private List<FieldError> declare(MeetingView view, PersonId person) {
+    AccessCommand command =
+        new AccessCommand.Declare(
+            person, Set.copyOf(view.caller().framework().access().declarations().keySet()));
+    return view.undeclaredCases(person).stream()
+        .flatMap(
+            reference ->
+                refusals(
+                    access.execute(view.caller().user(), reference, command, CommandOptions.now()),
+                    AttendanceForm.DECLARED)
+                    .stream())
+        .toList();
+  }
+
+  private static List<FieldError> refusals(Outcome<?> outcome, String control) {
+    if (outcome instanceof Outcome.Refused<?> refused) {
+      return refused.reasons().stream().map(reason -> FieldError.of(reason, control)).toList();
+    }
+    if (outcome instanceof Outcome.Done<?>) {
+      return List.of();
+    }
+    throw new NotFoundException();
+  }
+}

@@ -1,0 +1,89 @@
+package org.candour.web.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+
+/**
+ * The open item of a meeting, when it is a case.
+ *
+ * @param caseUrl empty if the user is only invited to the item
+ * @param withheld whether the user may not yet know if it has been decided
+ * @param outcome empty while the item is open
+ * @param caveats the reasons why the outcome cannot be treated as final
+ * @param deferUrl where it is put on another meeting's agenda
+ * @param challenges the scrutineer's unanswered challenges in the case
+ * @param canManage whether the user may record interests in it and invite guests to it
+ */
+public record CaseItemPanel(
+    String step,
+    String caseUrl,
+    boolean mustDeclare,
+    boolean withheld,
+    String outcome,
+    List<String> caveats,
+    String deferUrl,
+    List<ChallengeView> challenges,
+    boolean canManage,
+    List<Option> invited,
+    List<Option> mayBeInvited) {
+
+  static CaseItemPanel of(MeetingView view, ItemStanding item) {
+    Caller caller = view.caller();
+    MeetingView.CaseLabel label = view.label(item).orElseThrow();
+    String caseUrl = CaseHeader.url(caller, label.reference());
+    return new CaseItemPanel(
+        label.stepName(),
+        label.opens() ? caseUrl : "",
+        label.undeclared().contains(caller.user().person()),
+        isWithheld(item),
+        outcome(view, item),
+        view.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()),
+        CaseHeader.stepsUrl(caseUrl, item.review()) + Urls.of(item.step(), "plan-meeting"),
+        ChallengeView.of(label.challenges(), caller, label.reference(), caller.canManageCases()),
+        view.canRecordAttendance()
+            && label.opens()
+            && item.concluded().isEmpty()
+            && !view.status().cancelled(),
+        guests(view, item, true),
+        guests(view, item, false));
+  }
+
+  static boolean isWithheld(ItemStanding item) {
+    return item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN));
+  }
+
+  /**
+   * Returns the outcome as display text, never as a framework id; empty if there is none to show.
+   */
+  static String outcome(MeetingView view, ItemStanding item) {
+    if (item.concluded().isEmpty() || isWithheld(item)) {
+      return "";
+    }
+    String chosen = item.concluded().get();
+    return view.label(item).stream()
+        .flatMap(label -> label.options().stream())
+        .filter(option -> option.id().equals(chosen))
+        .map(DecisionOption::label)
+        .findFirst()
+        .orElse(
+            chosen.equals("disagreement")
+                ? "Not agreed, and escalated"
+                : "See the case for the outcome");
+  }
+
+  private static List<Option> guests(MeetingView view, ItemStanding item, boolean invited) {
+    return view.maySit().stream()
+        .filter(candidate -> item.invited().contains(new PersonId(candidate.person())) == invited)
+        .map(candidate -> new Option(candidate.person(), candidate.name()))
+        .toList();
+  }
+}

@@ -1,0 +1,75 @@
+package org.candour.web.meetings;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingViewFixture;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.packs.PackStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.FormView;
+import org.candour.web.meetings.business.ItemPage;
+import org.candour.web.meetings.decision.DecisionForm;
+import org.candour.web.meetings.decision.DecisionPage;
+
+/** Renders a meeting's page as its controller does. */
+public final class MeetingPages {
+  private MeetingPages() {}
+
+  /** Renders it with its first case open. */
+  public static String html(CasePageFixture scenes, MeetingView view, Instant now, FormData data) {
+    ItemStanding item = view.status().items().get(0);
+    Optional<DecisionPage> decision =
+        DecisionForm.of(view, item, scenes.view(), now)
+            .filter(form -> DecisionForm.mayBeShown(view, item, now, data))
+            .map(form -> form.model(new FormView(data, List.of(), "")));
+    return html(
+        MeetingScreen.of(view, Optional.empty(), "", now), data, decision, Optional.empty());
+  }
+
+  /** Renders it with an item of ordinary business open. */
+  public static String html(BusinessView business, String item, FormData data) {
+    MeetingView view =
+        MeetingViewFixture.of(
+            business.caller(),
+            business.caller().framework(),
+            business.meeting(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            "tag",
+            List.of(),
+            Optional.empty(),
+            false,
+            Map.of());
+    return html(
+        MeetingScreen.of(view, Optional.of(business), item, business.now()),
+        data,
+        Optional.empty(),
+        business
+            .item(item)
+            .map(open -> ItemPage.of(business, open, List.of(), List.of(), List.of())));
+  }
+
+  private static String html(
+      MeetingScreen screen,
+      FormData data,
+      Optional<DecisionPage> decision,
+      Optional<ItemPage> business) {
+    FormPage page =
+        new FormPage(
+            "meetings/meeting.vm",
+            MeetingPage.layout(screen.view().caller(), screen.view()),
+            new MeetingPageFactory(screen, PackStatus.NONE, "").page(data, "", decision, business));
+    return TestPageRenderer.html(FormFlow.of(form -> page).show(data));
+  }
+}
