@@ -93,13 +93,7 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
     check("/p/mk-together/bodies/csp");
     String item = link("Funding for night-time wardens");
     String meeting = item.substring(0, item.indexOf("/business/"));
-    checkAll(
-        meeting,
-        meeting + "/add-item",
-        meeting + "/public",
-        item,
-        
-        item + "/papers");
+    checkAll(meeting, meeting + "/add-item", meeting + "/public", item, item + "/papers");
   }
 
   @Test

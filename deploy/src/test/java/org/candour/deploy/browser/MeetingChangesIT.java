@@ -8,7 +8,6 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Map;
-import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +74,7 @@ class MeetingChangesIT extends BrowserTest {
     starts(v, today, "0:01", "Reschedule the meeting");
     v.assertShows("The meeting has been rescheduled");
     v.press("Record the decision");
- v.assertShows("Select the outcome");
+    v.assertShows("Select the outcome");
     screenshot(page, "decision-without-an-option");
 
     page.navigate(meeting + "/call-off");

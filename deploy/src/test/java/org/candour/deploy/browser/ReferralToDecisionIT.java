@@ -52,7 +52,7 @@ class ReferralToDecisionIT extends BrowserTest {
     v.arrive(meeting, "marie-lennox", "jo-stanton");
     v.assertShows("Not quorate");
     assertAccessible(page);
- v.decides(meeting, "cspr");
+    v.decides(meeting, "cspr");
     v.answersTheRest();
     v.press("Record the decision");
     assertTrue(page.title().startsWith("Error: "), page.title());
@@ -99,7 +99,7 @@ class ReferralToDecisionIT extends BrowserTest {
     v.recordsDeclarations(meeting);
     v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
     v.assertShows("Your policy sets no quorum");
-    
+
     v.assignsChair(meeting);
     assertFitsScreen(page);
     screenshot(page, "meeting-narrow");

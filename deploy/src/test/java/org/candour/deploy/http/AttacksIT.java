@@ -238,7 +238,6 @@ class AttacksIT extends AbstractHttpTestCase {
             decided.aCase() + "/history/2/correct?field=why-refer",
             decided.meeting(),
             decided.item(),
-            
             "/p/dudley/cases",
             "/p/dudley/work",
             "/p/dudley/meetings")) {

@@ -117,12 +117,18 @@ class StaleFormsIT extends AbstractHttpTestCase {
     Stream<Map.Entry<String, String>> untouched =
         Stream.concat(
                 form.formData().stream().map(field -> Map.entry(field.key(), field.value())),
-                form.select("button[value=attendance]").stream().limit(1).map(button -> Map.entry(button.attr("name"), button.val())))
+                form.select("button[value=attendance]").stream()
+                    .limit(1)
+                    .map(button -> Map.entry(button.attr("name"), button.val())))
             .filter(field -> !changes.containsKey(field.getKey()));
     return unit.postBody(
         form.attr("action"),
         Stream.concat(untouched, changes.entrySet().stream())
-            .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+            .map(
+                field ->
+                    field.getKey()
+                        + "="
+                        + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&")));
   }
 }

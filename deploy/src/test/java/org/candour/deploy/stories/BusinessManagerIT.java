@@ -150,7 +150,7 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.opens(meeting);
     job("Prepare a meeting");
     grace.follows("Prepare the pack");
- grace.presses("Read it before you send it");
+    grace.presses("Read it before you send it");
     grace.waitsFor("Download the PDF");
     job("");
     String pack = read(grace.downloads("Download the PDF"));
@@ -178,7 +178,8 @@ class BusinessManagerIT extends AbstractUserStory {
     }
     grace.presses("Save attendance");
     grace.reads("Attendance has been saved", "Your policy sets no quorum");
- grace.answers("option", "lcspr"); isToldWhatIsMissing(grace);
+    grace.answers("option", "lcspr");
+    isToldWhatIsMissing(grace);
     job("Hold it");
     grace.untracked().answersTheRest();
     grace.untracked().allVoteFor();
@@ -188,7 +189,8 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void isToldWhatIsMissing(StoryUser grace) {
     job("");
-    grace.presses("Record the decision"); Page page = grace.page();
+    grace.presses("Record the decision");
+    Page page = grace.page();
     assertTrue(page.title().startsWith("Error: "), page.title());
     grace.reads("Rule MK-G-06", "Rule MK-I-08");
     String rule = ".app-rule:has-text('MK-G-06')";

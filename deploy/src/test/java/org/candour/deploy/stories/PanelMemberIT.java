@@ -62,13 +62,13 @@ class PanelMemberIT extends AbstractUserStory {
   private static void packed(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/packs");
     grace.press("Send the pack");
- grace.assertShows("The pack has been sent");
+    grace.assertShows("The pack has been sent");
   }
 
   private void readsThePack(StoryUser susan) throws IOException {
     job("Read the papers");
     susan.opens(susan.url());
- susan.followsTo("/packs/1");
+    susan.followsTo("/packs/1");
     susan.waitsFor("Contents");
     susan.reads("What information does your agency hold?", "Invented words.");
     job("");

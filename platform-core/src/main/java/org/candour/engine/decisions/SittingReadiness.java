@@ -56,6 +56,7 @@ public record SittingReadiness(Sitting sitting) {
         .map(
             rule ->
                 Reason.integrity(
-                    "chair", "Record who is chairing, on the meeting page, before you record the decision."));
+                    "chair",
+                    "Record who is chairing, on the meeting page, before you record the decision."));
   }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
@@ -13,11 +14,11 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.common.Urls;
 
 /** The arrivals recorded at a meeting, excluding withdrawn ones. */
-record MeetingArrivals(MeetingView view, String address) {
+public record MeetingArrivals(MeetingView view, String address) {
 
   public record Row(long sequence, String name, String message, String href) {}
 
-  List<Row> list() {
+  public List<Row> list() {
     Set<Long> withdrawn =
         view.history().stream()
             .filter(e -> e.effective() && e.event() instanceof Corrected)
@@ -33,6 +34,16 @@ record MeetingArrivals(MeetingView view, String address) {
     return list().stream().filter(r -> r.sequence() == sequence).findFirst();
   }
 
+  public static String label(AttendanceClass attendanceClass) {
+    return switch (attendanceClass) {
+      case MEMBER -> "Member";
+      case DEPUTY -> "Deputy";
+      case IN_ATTENDANCE -> "In attendance";
+      case INVITEE -> "Invited";
+      case PRESENTER -> "Presenting";
+    };
+  }
+
   private boolean at(Arrived arrived) {
     return arrived.meeting().equals(view.status().meeting());
   }
@@ -42,9 +53,7 @@ record MeetingArrivals(MeetingView view, String address) {
     return new Row(
         entry.sequence(),
         PersonNames.nameOf(view.names(), arrived.person()),
-        AttendanceTable.label(arrived.as())
-            + ", arrived "
-            + entry.metadata().happened().displayText(),
+        label(arrived.as()) + ", arrived " + entry.metadata().happened().displayText(),
         address + Urls.of("arrivals", Long.toString(entry.sequence()), "withdraw"));
   }
 

@@ -7,8 +7,8 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 
 /** The forms that reschedule and cancel a meeting. */
-record MeetingChangeForm(MeetingView view) {
-  static final Control<String> REASON =
+public record MeetingChangeForm(MeetingView view) {
+  public static final Control<String> REASON =
       Control.narrative("reason", "The reason")
           .required("Enter a reason for cancelling the meeting");
 
@@ -20,13 +20,13 @@ record MeetingChangeForm(MeetingView view) {
   public record View(
       String meeting, String address, List<String> items, MeetingDateWarnings proposed) {}
 
-  FormFlow reschedule(MeetingDateWarnings warnings) {
+  public FormFlow reschedule(MeetingDateWarnings warnings) {
     return flow("meetings/reschedule.vm", "Reschedule the meeting", warnings)
         .controls(MeetingControls.STARTS)
         .refusalAt("startsAt", "starts");
   }
 
-  FormFlow cancel() {
+  public FormFlow cancel() {
     return flow("meetings/cancel.vm", "Cancel the meeting", MeetingDateWarnings.NONE)
         .controls(REASON);
   }

@@ -10,8 +10,8 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 
 /** The fields that the forms for booking and changing a meeting share. */
-final class MeetingControls {
-  static final Control<EventTime> STARTS =
+public final class MeetingControls {
+  public static final Control<EventTime> STARTS =
       Control.dateTime("starts", "The start of the meeting")
           .required("Enter the date and time of the meeting");
   static final Control<String> MODE =
@@ -19,12 +19,12 @@ final class MeetingControls {
           .check(
               Set.of("room", "remote")::contains,
               "Select whether the meeting is in person or online");
-  static final Control<String> PLACE =
+  public static final Control<String> PLACE =
       Control.text("place")
           .check(
               place -> place.length() <= FieldKind.LONGEST_TEXT,
               "The venue must be 200 characters or fewer");
-  static final Control<String> LINK =
+  public static final Control<String> LINK =
       Control.text("link").check(JoiningLink::isValid, JoiningLink.ASKS);
 
   private MeetingControls() {}
@@ -34,7 +34,7 @@ final class MeetingControls {
   }
 
   /** A required choice of a person. The engine checks who it is. */
-  static Control<PersonId> person(String name, String message) {
+  public static Control<PersonId> person(String name, String message) {
     return Control.text(name).parse(PersonId::of, message).required(message);
   }
 }

@@ -15,10 +15,10 @@ public record MeetingDateWarnings(String day, List<String> notes) {
   /** The hidden field that holds the date about which the user was already warned. */
   private static final String CONFIRMED_DATE = "meant";
 
-  static final MeetingDateWarnings NONE = new MeetingDateWarnings("", List.of());
+  public static final MeetingDateWarnings NONE = new MeetingDateWarnings("", List.of());
 
   /** Returns the warnings about the start date in a form, if it has a valid one. */
-  static MeetingDateWarnings of(FormData data, Function<LocalDate, List<String>> warnings) {
+  public static MeetingDateWarnings of(FormData data, Function<LocalDate, List<String>> warnings) {
     return MeetingControls.STARTS
         .find(data)
         .map(EventTime::day)
@@ -27,7 +27,7 @@ public record MeetingDateWarnings(String day, List<String> notes) {
   }
 
   /** Whether there are warnings that the user has not yet seen. */
-  boolean needsConfirmation(FormData formData) {
+  public boolean needsConfirmation(FormData formData) {
     return !notes.isEmpty() && !formData.is(CONFIRMED_DATE, day);
   }
 }

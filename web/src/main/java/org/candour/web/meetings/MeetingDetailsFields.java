@@ -34,7 +34,7 @@ public record MeetingDetailsFields(String place, List<Pick> lengths, String link
   }
 
   /** Returns the submitted details. A field that the form did not have keeps its current value. */
-  static MeetingDetails read(FormData form, MeetingDetails current) {
+  public static MeetingDetails read(FormData form, MeetingDetails current) {
     return new MeetingDetails(
         form.fields().containsKey(LINK) ? form.text(LINK) : current.link(),
         form.fields().containsKey(PLACE) ? form.text(PLACE) : current.place(),
@@ -44,7 +44,7 @@ public record MeetingDetailsFields(String place, List<Pick> lengths, String link
             : current.minutes());
   }
 
-  static MeetingCommand command(MeetingDetails details) {
+  public static MeetingCommand command(MeetingDetails details) {
     return new ScheduleCommand.SetMeetingDetails(
         details.link(), details.place(), details.minutes());
   }

@@ -12,7 +12,7 @@ import org.candour.web.common.Link;
  * @param next the user's next step; its text is empty if there is none
  */
 public record PapersPanel(String status, Link next) {
-  static PapersPanel of(PackStatus pack, Caller caller, String meetingUrl) {
+  public static PapersPanel of(PackStatus pack, Caller caller, String meetingUrl) {
     String packs = meetingUrl + "/packs";
     boolean prepares = PackService.canCreate(caller);
     if (prepares && pack.sent().isEmpty()) {

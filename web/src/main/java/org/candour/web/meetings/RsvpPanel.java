@@ -34,9 +34,9 @@ public record RsvpPanel(
     List<Pick> people,
     String comes,
     List<Pick> deputies) {
-  static final Control<PersonId> PERSON =
+  public static final Control<PersonId> PERSON =
       MeetingControls.person("expected", "Select the person who has replied");
-  static final Control<String> COMES =
+  public static final Control<String> COMES =
       Control.choice(
           "comes", List.of("yes", "no"), "Select yes if attending, or no to send apologies");
   private static final String DEPUTY = "deputy";
@@ -44,7 +44,7 @@ public record RsvpPanel(
   /** An expected attendee and their reply. */
   public record Row(String name, String seats, String message, String colour) {}
 
-  static RsvpPanel of(MeetingView view, FormData formData, Instant now) {
+  public static RsvpPanel of(MeetingView view, FormData formData, Instant now) {
     List<Invitee> invitees = view.inviteesToReplyFor(now);
     boolean seesAll = view.permissions().canManage();
     Stream<PersonId> deputies =
@@ -108,7 +108,7 @@ public record RsvpPanel(
   }
 
   /** Builds the reply command. A deputy counts only if the invitee is not coming. */
-  static MeetingCommand replyCommand(FormData formData) {
+  public static MeetingCommand replyCommand(FormData formData) {
     boolean comes = COMES.get(formData).equals("yes");
     return new ScheduleCommand.AnswerInvitation(
         PERSON.get(formData), comes, comes ? Optional.empty() : formData.person(DEPUTY));

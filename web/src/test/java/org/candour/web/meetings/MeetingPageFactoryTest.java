@@ -22,6 +22,7 @@ import org.candour.web.cases.MeetingBooking;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
+import org.candour.web.meetings.sitting.MeetingPages;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;

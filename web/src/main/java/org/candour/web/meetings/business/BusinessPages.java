@@ -10,11 +10,11 @@ import org.candour.web.meetings.BusinessPanel;
 import org.candour.web.meetings.MeetingPage;
 
 /** The layout and URLs of the pages about a meeting's ordinary business. */
-final class BusinessPages {
+public final class BusinessPages {
   private BusinessPages() {}
 
   /** Returns the journal entry that a form's hidden field refers to. */
-  static long sequence(FormData form) {
+  public static long sequence(FormData form) {
     if (!form.text("place").matches("\\d{1,9}")) {
       throw new BadRequestException();
     }
@@ -29,21 +29,21 @@ final class BusinessPages {
     return rest;
   }
 
-  static Page layout(BusinessView view, String title) {
+  public static Page layout(BusinessView view, String title) {
     return MeetingPage.subpage(
         view.caller(), Link.to(view.meeting().bodyName(), meetingUrl(view)), title);
   }
 
-  static String meetingUrl(BusinessView view) {
+  public static String meetingUrl(BusinessView view) {
     return MeetingPage.address(view.caller(), view.meeting().body(), view.meeting().meeting());
   }
 
-  static String itemUrl(BusinessView view, BusinessView.Item item) {
+  public static String itemUrl(BusinessView view, BusinessView.Item item) {
     return BusinessPanel.url(
         view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id());
   }
 
-  static String caption(BusinessView view) {
+  public static String caption(BusinessView view) {
     return view.meeting().bodyName() + ", " + view.meeting().startsAt().displayText();
   }
 }

@@ -12,7 +12,7 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 
 /** The fields that add an action to an item. */
-final class ItemActionForm {
+public final class ItemActionForm {
   private static final Control<String> DESCRIPTION =
       Control.text("what").required("Enter what needs to be done");
   private static final Control<String> OWNER = Control.text("owner").required("Select an owner");
@@ -20,15 +20,15 @@ final class ItemActionForm {
       Control.date("by", "The due date").required("Enter the due date");
   private static final List<String> FIELDS =
       List.of("what", "owner", "by-day", "by-month", "by-year");
-  static final List<Control<?>> CONTROLS = List.of(DESCRIPTION, OWNER, DUE);
+  public static final List<Control<?>> CONTROLS = List.of(DESCRIPTION, OWNER, DUE);
 
   private ItemActionForm() {}
 
-  static boolean hasInput(FormData data) {
+  public static boolean hasInput(FormData data) {
     return FIELDS.stream().anyMatch(field -> !data.text(field).isEmpty());
   }
 
-  static FormData cleared(FormData data) {
+  public static FormData cleared(FormData data) {
     return BusinessPages.without(data, FIELDS);
   }
 
@@ -41,7 +41,7 @@ final class ItemActionForm {
         owner.agencyName() + ": " + owner.name());
   }
 
-  static BusinessCommand command(String item, FormData data) {
+  public static BusinessCommand command(String item, FormData data) {
     String[] owner = OWNER.get(data).split("/", 2);
     Optional<PersonId> person = owner.length > 1 ? PersonId.of(owner[1]) : Optional.empty();
     return new BusinessCommand.AgreeItemActions(

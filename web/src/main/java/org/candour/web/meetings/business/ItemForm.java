@@ -13,7 +13,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 
 /** The form that adds, raises or changes an item. The engine checks its text. */
-final class ItemForm {
+public final class ItemForm {
   private static final Control<String> TITLE = Control.text("title");
   private static final Control<String> SUMMARY = Control.text("summary");
   private static final Control<String> KIND = Control.text("business");
@@ -38,12 +38,12 @@ final class ItemForm {
 
   private ItemForm() {}
 
-  static FormFlow flow(Supplier<FormPage> page) {
+  public static FormFlow flow(Supplier<FormPage> page) {
     return FormFlow.of(form -> page.get())
         .controls(TITLE, SUMMARY, KIND, IN_PUBLIC, EXEMPTION, REFERENCE);
   }
 
-  static List<Option> kinds(Constitution rules) {
+  public static List<Option> kinds(Constitution rules) {
     if (rules.business().isEmpty()) {
       return List.of();
     }
@@ -62,7 +62,7 @@ final class ItemForm {
         REFERENCE.find(data));
   }
 
-  static BusinessCommand change(String item, FormData data) {
+  public static BusinessCommand change(String item, FormData data) {
     return new BusinessCommand.ChangeItem(
         item,
         TITLE.find(data).orElse(""),
@@ -72,7 +72,7 @@ final class ItemForm {
         EXEMPTION.find(data).orElse(""));
   }
 
-  static FormData prefill(BusinessItem.Details details) {
+  public static FormData prefill(BusinessItem.Details details) {
     return FormData.empty()
         .with(TITLE.name(), details.title())
         .with(SUMMARY.name(), details.summary())

@@ -18,7 +18,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 
 /** The fields that record a motion: its wording and each voter's ballot. */
-record MotionForm(BusinessView view, BusinessView.Item item) {
+public record MotionForm(BusinessView view, BusinessView.Item item) {
 
   private static final String VOTE = "vote-";
   private static final String CASTING = "casting-vote";
@@ -29,11 +29,13 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
   private static final Control<Boolean> CARRIED =
       Control.choice("carried", List.of("yes", "no"), NO_RESULT).map("yes"::equals);
 
-  static boolean hasInput(FormData data) {
-    return fields(data).stream().anyMatch(field -> !data.text(field).isEmpty());
+  public static boolean hasInput(FormData data) {
+    // The declared result cannot be cleared once it is selected, so it does not count alone.
+    return fields(data).stream()
+        .anyMatch(field -> !field.equals(CARRIED.name()) && !data.text(field).isEmpty());
   }
 
-  static FormData cleared(FormData data) {
+  public static FormData cleared(FormData data) {
     return BusinessPages.without(data, fields(data));
   }
 
@@ -45,7 +47,7 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
   }
 
   /** Adds the motion's checks to a flow. */
-  FormFlow checking(FormFlow flow) {
+  public FormFlow checking(FormFlow flow) {
     return flow.controls(WORDING, CARRIED.onlyIf(data -> !item.sitting().hasVotingRule()))
         .check(this::checkVotes)
         .refusalAt("votes", "votes")
@@ -86,7 +88,7 @@ record MotionForm(BusinessView view, BusinessView.Item item) {
     return errors;
   }
 
-  BusinessCommand command(FormData data) {
+  public BusinessCommand command(FormData data) {
     return new BusinessCommand.PutMotion(
         item.item().id(), WORDING.get(data), votes(data), CARRIED.find(data));
   }

@@ -86,7 +86,7 @@ public record DecisionForm(
         && (hasInput(data) || item.concluded().isEmpty() || offer().isPresent());
   }
 
-  static boolean hasInput(FormData data) {
+  public static boolean hasInput(FormData data) {
     return !data.text("option").isEmpty()
         || !data.text(DISSENT.name()).isEmpty()
         || DecisionQuestions.hasInput(data)
@@ -248,11 +248,11 @@ public record DecisionForm(
         .toList();
   }
 
-  FormData withSuggestions(FormData data) {
+  public FormData withSuggestions(FormData data) {
     return questions().withSuggestions(data);
   }
 
-  List<FieldError> checkAnswers(FormData data) {
+  public List<FieldError> checkAnswers(FormData data) {
     List<FieldError> errors = new ArrayList<>();
     option().error(data).ifPresent(errors::add);
     errors.addAll(
@@ -263,7 +263,7 @@ public record DecisionForm(
     return errors;
   }
 
-  List<FieldError> checkDisagreement(FormData data) {
+  public List<FieldError> checkDisagreement(FormData data) {
     List<FieldError> errors = new ArrayList<>(ballots(data).validate());
     DISSENT
         .required("Enter what members disagree about, and why")
@@ -277,7 +277,7 @@ public record DecisionForm(
    * Checks the declarations, the chair and the votes, naming the people concerned. Once the day is
    * over, a missing declaration is flagged instead.
    */
-  List<FieldError> checkSitting(FormData data) {
+  public List<FieldError> checkSitting(FormData data) {
     BallotFields ballots = ballots(data);
     List<FieldError> errors = new ArrayList<>();
     if (!meeting.isOver(now)) {
@@ -297,11 +297,11 @@ public record DecisionForm(
   }
 
   /** Once the day of the meeting is over, its outcome is a report of what happened on that day. */
-  CommandOptions timed(CommandOptions options) {
+  public CommandOptions timed(CommandOptions options) {
     return meeting.isOver(now) ? reported(options) : options;
   }
 
-  CommandOptions reported(CommandOptions options) {
+  public CommandOptions reported(CommandOptions options) {
     return options.reportedAt(new OnDate(meeting.status().startsAt().day()));
   }
 
@@ -312,7 +312,7 @@ public record DecisionForm(
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError toFieldError(Reason reason) {
+  public FieldError toFieldError(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
         step.questions().stream().anyMatch(question -> question.field().id().equals(field));
@@ -328,7 +328,7 @@ public record DecisionForm(
   }
 
   /** A decision adopts the last report of the same outcome that had no effect, if there is one. */
-  AgendaCommand.DecideItem command(FormData data) {
+  public AgendaCommand.DecideItem command(FormData data) {
     String option = data.text("option");
     Map<String, Value> answers =
         new HashMap<>(FormAnswers.of(questions().forOutcome(option), data).values());
@@ -342,7 +342,7 @@ public record DecisionForm(
         item.item(), option, answers, ballots(data).votes(), adopts);
   }
 
-  MeetingCommand disagreement(FormData data) {
+  public MeetingCommand disagreement(FormData data) {
     return new AgendaCommand.DisagreeOnItem(
         item.item(), DISSENT.get(data), ballots(data).votesInDisagreement());
   }

@@ -1,5 +1,5 @@
 /**
- * Pages for deciding an item at a meeting. Depends on the shared web and form helpers, the case and
+ * The decision on a meeting's open case. Depends on the shared web and form helpers, the case and
  * meeting pages, and the application layer.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.meetings.MeetingPages;
+import org.candour.web.meetings.sitting.MeetingPages;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.time.Instant;
 import java.util.List;
@@ -7,6 +7,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.web.meetings.MeetingPage;
 
 /**
  * A meeting as loaded for its page, with the item that is open.

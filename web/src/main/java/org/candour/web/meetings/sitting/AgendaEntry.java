@@ -1,14 +1,21 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.BusinessView;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.domain.journal.BusinessEvent.MotionPut;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.common.Urls;
+import org.candour.web.meetings.BusinessPanel;
+import org.candour.web.meetings.MeetingPage;
 
 /**
  * A line of a meeting's agenda.
@@ -32,16 +39,13 @@ public record AgendaEntry(
     List<AgendaEntry> entries = new ArrayList<>();
     business.ifPresent(
         ordinary ->
-            ordinary
-                .agenda()
-                .forEach(
-                    item -> entries.add(BusinessPanel.entry(ordinary, item, entries.size() + 1))));
+            ordinary.agenda().forEach(item -> entries.add(of(ordinary, item, entries.size() + 1))));
     view.status().items().forEach(item -> entries.add(of(view, item, entries.size() + 1)));
     business.ifPresent(
         ordinary ->
             ordinary.items().stream()
                 .filter(item -> item.item().hasOutcome(ItemOutcome.REMOVED))
-                .forEach(item -> entries.add(BusinessPanel.entry(ordinary, item, 0))));
+                .forEach(item -> entries.add(of(ordinary, item, 0))));
     return entries;
   }
 
@@ -74,6 +78,44 @@ public record AgendaEntry(
         outcome.isEmpty() ? "" : status,
         doubted ? "yellow" : "green",
         true);
+  }
+
+  private static AgendaEntry of(BusinessView view, BusinessView.Item item, int number) {
+    int papers =
+        (int)
+            item.item().papers().stream()
+                .filter(entry -> !RetentionStatus.personal(entry).isEmpty())
+                .filter(
+                    entry -> entry.event().attachedFile().flatMap(AttachedFile::replaces).isEmpty())
+                .count();
+    String labels =
+        Stream.of(
+                item.origin(),
+                view.kind(item),
+                view.publicity(item),
+                papers == 0 ? "" : Plural.count(papers, "paper"))
+            .filter(label -> !label.isEmpty())
+            .collect(Collectors.joining(" · "));
+    boolean agreed =
+        item.item()
+            .closed()
+            .map(closed -> closed.outcome() == ItemOutcome.NOTED)
+            .or(
+                () ->
+                    item.item().events(MotionPut.class).stream()
+                        .map(MotionPut::carried)
+                        .reduce((earlier, later) -> later))
+            .orElse(false);
+    return new AgendaEntry(
+        item.item().id(),
+        number,
+        item.title(),
+        BusinessPanel.url(
+            view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id()),
+        labels,
+        item.status(),
+        agreed ? "green" : "grey",
+        false);
   }
 
   public String numbered() {

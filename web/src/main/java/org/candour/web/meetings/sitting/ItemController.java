@@ -1,4 +1,4 @@
-package org.candour.web.meetings.business;
+package org.candour.web.meetings.sitting;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
@@ -24,8 +24,10 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.meetings.AbstractMeetingController;
-import org.candour.web.meetings.MeetingScreen;
+import org.candour.web.meetings.business.BusinessPages;
+import org.candour.web.meetings.business.ItemActionForm;
+import org.candour.web.meetings.business.ItemForm;
+import org.candour.web.meetings.business.MotionForm;
 import org.jspecify.annotations.Nullable;
 
 /** A meeting's page with an item of ordinary business open: its motion, actions and outcome. */

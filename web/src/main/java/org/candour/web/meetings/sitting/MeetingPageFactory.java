@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,9 @@ import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
+import org.candour.web.meetings.MeetingPage;
+import org.candour.web.meetings.PapersPanel;
+import org.candour.web.meetings.RsvpPanel;
 import org.candour.web.meetings.bodies.BodyPage;
 import org.candour.web.meetings.business.ItemPage;
 import org.candour.web.meetings.decision.DecisionPage;
@@ -36,7 +39,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
     return screen.view();
   }
 
-  MeetingPage page(
+  SittingPage page(
       FormData data, String notice, Optional<DecisionPage> decision, Optional<ItemPage> business) {
     String address = MeetingPage.address(view());
     PapersPanel papers =
@@ -44,13 +47,13 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
             ? PapersPanel.of(pack, view().caller(), address)
             : new PapersPanel("", Link.to("", ""));
     Optional<CaseItemPanel> inCase = screen.openCase().map(item -> CaseItemPanel.of(view(), item));
-    return new MeetingPage(
+    return new SittingPage(
         view().status().bodyName(),
         address,
         screen.open().map(AgendaEntry::url).orElse(address + "/attendance"),
         notice,
         schedule(),
-        new MeetingPage.Preparation(
+        new SittingPage.Preparation(
             papers,
             DeclarationLinks.forCases(
                 view().caller(), view().undeclaredCases(view().caller().user().person()), address),
@@ -61,7 +64,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
         QuorumCard.of(screen),
         mayWithdraw(inCase),
         agenda(address),
-        new MeetingPage.OpenItem(
+        new SittingPage.OpenItem(
             screen.open().stream().toList(),
             inCase.stream().toList(),
             decision.stream().toList(),
@@ -70,7 +73,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
         more(address));
   }
 
-  private MeetingPage.Schedule schedule() {
+  private SittingPage.Schedule schedule() {
     EventTime starts = view().status().startsAt();
     MeetingDetails details = view().details();
     String from = starts.dayOnly() ? "" : ", " + LondonTime.formatTime(starts.start());
@@ -78,7 +81,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
         starts.dayOnly() || details.minutes().isEmpty()
             ? ""
             : " to " + LondonTime.formatTime(details.end(starts.start()));
-    return new MeetingPage.Schedule(
+    return new SittingPage.Schedule(
         CaseDates.full(starts.day(), LondonTime.dayOf(screen.now()))
             + from
             + until
@@ -97,9 +100,9 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
         + (details.link().isEmpty() ? "" : " and online");
   }
 
-  private MeetingPage.Agenda agenda(String address) {
+  private SittingPage.Agenda agenda(String address) {
     Optional<BusinessView> business = screen.business();
-    return new MeetingPage.Agenda(
+    return new SittingPage.Agenda(
         screen.agenda().stream().filter(entry -> entry.number() > 0).toList(),
         screen.agenda().stream().filter(entry -> entry.number() == 0).toList(),
         business.map(BusinessView::hidden).orElse(0),
@@ -147,9 +150,9 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
     return links;
   }
 
-  private List<MeetingPage.Undeclared> undeclared(String address) {
+  private List<SittingPage.Undeclared> undeclared(String address) {
     Caller caller = view().caller();
-    List<MeetingPage.Undeclared> others = new ArrayList<>();
+    List<SittingPage.Undeclared> others = new ArrayList<>();
     for (MeetingView.CaseLabel label : view().cases().values()) {
       for (PersonId person : label.undeclared()) {
         if (!person.equals(caller.user().person())) {
@@ -157,7 +160,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
               view().canDeclareForOthers()
                   ? DeclarationLinks.onBehalfOf(caller, person, label.reference(), address)
                   : "";
-          others.add(new MeetingPage.Undeclared(name(person), label.reference(), recordUrl));
+          others.add(new SittingPage.Undeclared(name(person), label.reference(), recordUrl));
         }
       }
     }

@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +15,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
+import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.business.ItemPage;
 import org.candour.web.meetings.decision.DecisionForm;
 import org.candour.web.meetings.decision.DecisionPage;

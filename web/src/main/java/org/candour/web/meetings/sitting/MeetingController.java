@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
@@ -22,6 +22,12 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.meetings.MeetingChangeForm;
+import org.candour.web.meetings.MeetingControls;
+import org.candour.web.meetings.MeetingDateWarnings;
+import org.candour.web.meetings.MeetingDetailsFields;
+import org.candour.web.meetings.MeetingPage;
+import org.candour.web.meetings.RsvpPanel;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a meeting, open at its next item, and the forms that change the meeting itself. */

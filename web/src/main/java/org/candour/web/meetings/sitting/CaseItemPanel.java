@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.meetings.ChallengeView;
 
 /**
  * The open item of a meeting, when it is a case.

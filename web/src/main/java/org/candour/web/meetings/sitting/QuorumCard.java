@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -131,7 +131,8 @@ public record QuorumCard(
         .ifPresent(notes::add);
     for (UncountedAttendee uncounted : screen.sitting().quorum().notCounted()) {
       Attendee attendee = uncounted.attendee();
-      if (attendee.as().seated()) {
+      if (attendee.as().seated()
+          && screen.sitting().quorum().state() != QuorumVerdict.State.NOT_SET) {
         notes.add(
             PersonNames.nameOf(view.names(), attendee.person(), attendee.shownAs())
                 + " "

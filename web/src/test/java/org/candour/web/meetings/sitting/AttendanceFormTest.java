@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -87,6 +87,15 @@ class AttendanceFormTest {
         .contains(new AttendanceCommand.TakeChair(new PersonId(present)));
     assertThat(submitted(CasePageFixture.NOW, "chair", absent, "was", "chair=" + absent).chair())
         .isEmpty();
+  }
+
+  @Test
+  void gives_the_chair_to_the_member_whose_turn_it_is_on_the_first_save() {
+    PersonId due = meeting.status().items().get(0).mayChair().get(0);
+
+    assertThat(submitted(CasePageFixture.NOW, "suggested", "yes").chair())
+        .map(AttendanceForm.Change::command)
+        .contains(new AttendanceCommand.TakeChair(due));
   }
 
   @Test

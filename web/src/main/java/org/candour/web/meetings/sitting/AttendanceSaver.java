@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;

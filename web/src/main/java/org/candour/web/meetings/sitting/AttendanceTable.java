@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +15,8 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
+import org.candour.web.meetings.MeetingArrivals;
+import org.candour.web.meetings.MeetingPage;
 
 /**
  * The attendance table: who is there, who chairs and who has declared.
@@ -101,7 +103,7 @@ public record AttendanceTable(
                     new Option(candidate.person(), candidate.name() + ", " + candidate.capacity()))
             .toList(),
         Stream.of(AttendanceClass.values())
-            .map(capacity -> new Option(capacity.name(), label(capacity)))
+            .map(capacity -> new Option(capacity.name(), MeetingArrivals.label(capacity)))
             .toList(),
         new MeetingArrivals(view, MeetingPage.address(view)).list(),
         !view.isOver(screen.now())
@@ -150,15 +152,5 @@ public record AttendanceTable(
         : "Withdraws from "
             + Plural.choose(numbers.size(), "item ", "items ")
             + Sentence.and(numbers);
-  }
-
-  static String label(AttendanceClass attendanceClass) {
-    return switch (attendanceClass) {
-      case MEMBER -> "Member";
-      case DEPUTY -> "Deputy";
-      case IN_ATTENDANCE -> "In attendance";
-      case INVITEE -> "Invited";
-      case PRESENTER -> "Presenting";
-    };
   }
 }

@@ -1,4 +1,4 @@
-package org.candour.web.meetings.decision;
+package org.candour.web.meetings.sitting;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
@@ -25,9 +25,8 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.meetings.AbstractMeetingController;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.meetings.MeetingScreen;
+import org.candour.web.meetings.decision.DecisionForm;
 import org.jspecify.annotations.Nullable;
 
 /** A meeting's page with a case open: its decision, interests and guests. */

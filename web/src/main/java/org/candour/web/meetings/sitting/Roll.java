@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.util.Comparator;
 import java.util.List;
@@ -119,11 +119,20 @@ record Roll(MeetingScreen screen) {
                     .filter(
                         person ->
                             unsaved ? !apologises(person) : sitting.mayChair().contains(person)))
-        .or(
-            () ->
-                sitting.mayChair().stream()
-                    .findFirst()
-                    .filter(person -> sitting.mayChair().size() == 1));
+        .or(this::onlyEligibleChair);
+  }
+
+  /** Returns the one member whom the policy singles out among those present, if it does. */
+  Optional<PersonId> onlyEligibleChair() {
+    ItemSitting sitting = screen.sitting();
+    boolean othersPresent =
+        sitting.present().stream()
+            .anyMatch(
+                attendee ->
+                    attendee.as().seated() && !sitting.mayChair().contains(attendee.person()));
+    return sitting.mayChair().size() == 1 && othersPresent
+        ? Optional.of(sitting.mayChair().get(0))
+        : Optional.empty();
   }
 
   /** Whether an absent member is eligible is known only if the policy names one chair. */

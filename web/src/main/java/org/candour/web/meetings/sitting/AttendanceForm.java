@@ -1,4 +1,4 @@
-package org.candour.web.meetings;
+package org.candour.web.meetings.sitting;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -142,10 +142,14 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
 
   /**
    * Returns the change of chair, once the other changes are in the record. A chair who was only
-   * suggested is skipped if they are absent or have yet to declare.
+   * suggested is skipped if they are absent or have yet to declare. Where the policy names an
+   * agency, its member is not known until the first save.
    */
   Optional<Change> chair() {
     return data.person(CHAIR)
+        .or(
+            () ->
+                data.is(SUGGESTED, "yes") ? new Roll(screen).onlyEligibleChair() : Optional.empty())
         .filter(person -> !view().status().chair().equals(Optional.of(person)))
         .filter(
             person ->
