@@ -8,7 +8,6 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Map;
-import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -74,9 +73,8 @@ class MeetingChangesIT extends BrowserTest {
     screenshot(page, "meeting-move");
     starts(v, today, "0:01", "Reschedule the meeting");
     v.assertShows("The meeting has been rescheduled");
-    page.getByText("report what happened").first().click();
-    v.press("Continue");
-    v.assertShows("Choose what is decided");
+    v.press("Record the decision");
+    v.assertShows("Select the outcome");
     screenshot(page, "decision-without-an-option");
 
     page.navigate(meeting + "/call-off");
@@ -107,10 +105,7 @@ class MeetingChangesIT extends BrowserTest {
     assertThat(page.navigate(steps + "meeting-date-set/do").status()).isEqualTo(404);
 
     page.navigate(steps + "pack-shared/do");
-    v.press("Create the pack");
-    Polling.until(
-        "the pack is built",
-        () -> page.navigate(meeting + "/packs/send").text().contains("Mark the pack as sent"));
+    assertThat(page.url()).isEqualTo(meeting + "/packs");
     v.assertShows("members will not be emailed");
     v.answersTheRest();
     v.press("Mark the pack as sent");

@@ -18,7 +18,6 @@ import org.candour.web.common.form.Question.Pick;
  * Shows the replies to a meeting's invitations, and its venue, length and joining link.
  *
  * @param link the joining URL; empty if there is none
- * @param length how long it lasts; empty if that was not given
  * @param canSetDetails whether the user may change the venue, length and link
  * @param rows the expected attendees, shown to those who manage the body's meetings
  * @param summary the number of replies of each kind; empty if the user sees only their own
@@ -28,8 +27,6 @@ import org.candour.web.common.form.Question.Pick;
  */
 public record RsvpPanel(
     String link,
-    String place,
-    String length,
     MeetingDetailsFields details,
     boolean canSetDetails,
     List<Row> rows,
@@ -37,9 +34,9 @@ public record RsvpPanel(
     List<Pick> people,
     String comes,
     List<Pick> deputies) {
-  static final Control<PersonId> PERSON =
+  public static final Control<PersonId> PERSON =
       MeetingControls.person("expected", "Select the person who has replied");
-  static final Control<String> COMES =
+  public static final Control<String> COMES =
       Control.choice(
           "comes", List.of("yes", "no"), "Select yes if attending, or no to send apologies");
   private static final String DEPUTY = "deputy";
@@ -47,15 +44,13 @@ public record RsvpPanel(
   /** An expected attendee and their reply. */
   public record Row(String name, String seats, String message, String colour) {}
 
-  static RsvpPanel of(MeetingView view, FormData formData, Instant now) {
+  public static RsvpPanel of(MeetingView view, FormData formData, Instant now) {
     List<Invitee> invitees = view.inviteesToReplyFor(now);
     boolean seesAll = view.permissions().canManage();
     Stream<PersonId> deputies =
         invitees.stream().flatMap(invitee -> invitee.deputies().stream()).distinct();
     return new RsvpPanel(
         view.details().link(),
-        view.details().place(),
-        view.details().minutes().map(MeetingDetailsFields::length).orElse(""),
         MeetingDetailsFields.of(formData, view.details()),
         view.canSetDetails(),
         seesAll ? view.expected().stream().map(invitee -> row(view, invitee)).toList() : List.of(),
@@ -113,7 +108,7 @@ public record RsvpPanel(
   }
 
   /** Builds the reply command. A deputy counts only if the invitee is not coming. */
-  static MeetingCommand replyCommand(FormData formData) {
+  public static MeetingCommand replyCommand(FormData formData) {
     boolean comes = COMES.get(formData).equals("yes");
     return new ScheduleCommand.AnswerInvitation(
         PERSON.get(formData), comes, comes ? Optional.empty() : formData.person(DEPUTY));

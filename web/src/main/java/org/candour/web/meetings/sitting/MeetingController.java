@@ -1,0 +1,172 @@
+package org.candour.web.meetings.sitting;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ScheduleCommand;
+import org.candour.application.meetings.MeetingView;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.meetings.MeetingChangeForm;
+import org.candour.web.meetings.MeetingControls;
+import org.candour.web.meetings.MeetingDateWarnings;
+import org.candour.web.meetings.MeetingDetailsFields;
+import org.candour.web.meetings.MeetingPage;
+import org.candour.web.meetings.RsvpPanel;
+import org.jspecify.annotations.Nullable;
+
+/** The page of a meeting, open at its next item, and the forms that change the meeting itself. */
+@Path("p/{partnership}/meetings/{body}/{meeting}")
+@Controller
+@RequestScoped
+public class MeetingController extends AbstractMeetingController {
+
+  @GET
+  public Response show(@QueryParam("done") @Nullable String done) {
+    return showPage(done);
+  }
+
+  /** Redirects a GET of a form's action URL to the meeting's page, which holds the forms. */
+  @GET
+  @Path("{form: attendance|chair|interest|invite|end-invitation|coming|link}")
+  public Response form(@Context UriInfo asked) {
+    return MeetingPage.redirectKeepingQuery(MeetingPage.address(open()), asked);
+  }
+
+  /** Receives the page's form when no item is open. */
+  @POST
+  @Path("attendance")
+  public Response attendance(FormData data) {
+    return submitPage(data.with(BUTTON, "attendance"));
+  }
+
+  @Override
+  protected String item() {
+    return "";
+  }
+
+  @Override
+  protected boolean hasInput(MeetingScreen screen, FormData data) {
+    return false;
+  }
+
+  @Override
+  protected Response record(MeetingScreen screen, FormData data) {
+    throw new BadRequestException();
+  }
+
+  /** Records an expected attendee's reply to the invitation. */
+  @POST
+  @Path("coming")
+  public Response coming(FormData data) {
+    return flowWithRefusalsAt(RsvpPanel.COMES.name())
+        .controls(RsvpPanel.PERSON, RsvpPanel.COMES)
+        .submit(
+            data,
+            options -> executeNow(RsvpPanel.replyCommand(data)),
+            view -> redirect(view, FlashMessage.INVITATION_ANSWERED));
+  }
+
+  /** Sets the venue, length and joining link. */
+  @POST
+  @Path("link")
+  public Response link(FormData data) {
+    return flowWithRefusalsAt(MeetingControls.LINK.name())
+        .controls(MeetingControls.PLACE, MeetingControls.LINK)
+        .submit(
+            data,
+            options ->
+                executeNow(
+                    MeetingDetailsFields.command(
+                        MeetingDetailsFields.read(data, open().details()))),
+            view -> redirect(view, FlashMessage.LINKED));
+  }
+
+  @GET
+  @Path("move")
+  public Response rescheduleForm() {
+    return changeForm().reschedule(MeetingDateWarnings.NONE).show();
+  }
+
+  /** Reschedules the meeting. Warnings about the new date are shown first. */
+  @POST
+  @Path("move")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response reschedule(FormData data) {
+    MeetingDateWarnings warnings =
+        MeetingDateWarnings.of(
+            data, day -> meetingService.dateWarnings(user(), body, meeting, day));
+    FormFlow flow = changeForm().reschedule(warnings);
+    if (warnings.needsConfirmation(data)) {
+      return flow.ifValid(data, () -> flow.show(data));
+    }
+    return flow.submit(
+        data,
+        options ->
+            execute(new ScheduleCommand.MoveMeeting(MeetingControls.STARTS.get(data)), options),
+        view -> redirect(view, FlashMessage.RESCHEDULED));
+  }
+
+  @GET
+  @Path("call-off")
+  public Response cancelForm() {
+    return changeForm().cancel().show();
+  }
+
+  @POST
+  @Path("call-off")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response cancel(FormData data) {
+    return changeForm()
+        .cancel()
+        .submit(
+            data,
+            options ->
+                execute(
+                    new ScheduleCommand.CallOffMeeting(MeetingChangeForm.REASON.get(data)),
+                    options),
+            view -> redirect(view, FlashMessage.CANCELLED));
+  }
+
+  private MeetingChangeForm changeForm() {
+    return new MeetingChangeForm(open());
+  }
+
+  private FormFlow flowWithRefusalsAt(String control) {
+    return flow(load())
+        .refusals(
+            reasons -> reasons.stream().map(reason -> FieldError.of(reason, control)).toList());
+  }
+
+  /** For a form that has no idempotency key, version tag or override reason. */
+  private Outcome<MeetingView> executeNow(MeetingCommand command) {
+    return execute(command, CommandOptions.now());
+  }
+
+  private Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {
+    return meetingService.execute(user(), body, meeting, command, options);
+  }
+
+  private static Response redirect(MeetingView view, FlashMessage message) {
+    return PageResponses.redirectTo(MeetingPage.address(view), message);
+  }
+
+  private MeetingView open() {
+    return openMeeting(body, meeting);
+  }
+}

@@ -1,0 +1,118 @@
+package org.candour.web.meetings.sitting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingView.Candidate;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FieldError;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The attendance table")
+class AttendanceFormTest {
+  private static final Instant NEXT_WEEK = CasePageFixture.NOW.plus(Duration.ofDays(7));
+
+  private final CasePageFixture kent =
+      CasePageFixture.withStep("kent", "agency-summaries").advance();
+  private final MeetingView meeting =
+      kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
+  private final String present = meeting.status().present().get(0).person().value();
+  private final String absent =
+      meeting.maySit().stream()
+          .map(Candidate::person)
+          .filter(person -> Roll.findPresent(meeting, new PersonId(person)).isEmpty())
+          .findFirst()
+          .orElseThrow();
+
+  private AttendanceForm submitted(Instant now, String... pairs) {
+    return new AttendanceForm(
+        MeetingScreen.of(meeting, Optional.empty(), "", now), TestPageRenderer.formData(pairs));
+  }
+
+  @Test
+  void saves_only_the_rows_that_the_user_changed() {
+    AttendanceForm stale =
+        submitted(
+            CasePageFixture.NOW,
+            "where-" + present,
+            "away",
+            "was",
+            "where-" + present + "=away",
+            "where-" + absent,
+            "room",
+            "was",
+            "where-" + absent + "=away");
+
+    assertThat(stale.changes())
+        .extracting(AttendanceForm.Change::control, change -> change.options().basis())
+        .containsExactly(tuple("where-" + absent, EntryBasis.ACT));
+  }
+
+  @Test
+  void does_not_apply_the_replies_once_a_colleague_has_saved_the_attendance() {
+    assertThat(
+            submitted(
+                    CasePageFixture.NOW,
+                    "suggested",
+                    "yes",
+                    "where-" + absent,
+                    "room",
+                    "was",
+                    "where-" + absent + "=room")
+                .changes())
+        .isEmpty();
+  }
+
+  @Test
+  void reports_a_change_as_of_the_meeting_once_its_day_is_over() {
+    assertThat(submitted(NEXT_WEEK, "where-" + absent, "online").changes())
+        .extracting(change -> change.options().basis(), change -> change.options().happened())
+        .containsExactly(tuple(EntryBasis.REPORT, Optional.of(meeting.status().startsAt())));
+  }
+
+  @Test
+  void saves_a_suggested_chair_only_if_they_are_present() {
+    assertThat(submitted(CasePageFixture.NOW, "chair", present, "was", "chair=" + present).chair())
+        .map(AttendanceForm.Change::command)
+        .contains(new AttendanceCommand.TakeChair(new PersonId(present)));
+    assertThat(submitted(CasePageFixture.NOW, "chair", absent, "was", "chair=" + absent).chair())
+        .isEmpty();
+  }
+
+  @Test
+  void gives_the_chair_to_the_member_whose_turn_it_is_on_the_first_save() {
+    PersonId due = meeting.status().items().get(0).mayChair().get(0);
+
+    assertThat(submitted(CasePageFixture.NOW, "suggested", "yes").chair())
+        .map(AttendanceForm.Change::command)
+        .contains(new AttendanceCommand.TakeChair(due));
+  }
+
+  @Test
+  void is_invalid_if_the_page_does_not_offer_an_answer() {
+    assertThat(
+            submitted(
+                    CasePageFixture.NOW,
+                    "where-" + present,
+                    "moon",
+                    "attends-as",
+                    "KING",
+                    "chair",
+                    "nobody",
+                    "declared",
+                    "nobody")
+                .validate())
+        .extracting(FieldError::control)
+        .containsExactly("where-" + present, "attendee", "attends-as", "chair", "declared");
+  }
+}
