@@ -550,6 +550,7 @@ components:
       x-record: org.candour.api.records.erasure.StoredDataResponse$ImpactResponse
       description: What an erasure changes besides the chosen items.
       properties:
+        formDrafts: { description: "Private drafts of forms, saved as people typed." }
         packFiles: { description: "Generated pack files that are deleted, and rebuilt on request." }
         savedForms: { description: "Forms saved after a session ended. They are encrypted, so all are deleted." }
     ErasedCopy:
@@ -615,6 +616,7 @@ components:
       properties:
         notSearched: { description: "A description of what the search excludes." }
         noteAuthors: { description: "Other users who have private notes, whatever their content." }
+        draftAuthors: { description: "The users who have private drafts of forms, whatever their content." }
         agenciesWithDrafts: { description: "The agencies that have draft returns, whatever their content." }
     PersonSearchResult:
       x-record: org.candour.api.records.subjectaccess.PersonSearchResponse$Result

@@ -1,5 +1,7 @@
 // Says shortly before it that the session ends, and puts that off when asked. Windows share one session, so the
 // service is asked how it stands before anything is said. Without this script the page says in words when it ends.
+import './drafts.js'
+
 const warning = document.getElementById('session')
 const over = document.getElementById('session-over')
 const token = new URLSearchParams(new FormData(document.querySelector('[data-session-form]')))
@@ -62,6 +64,16 @@ warning.querySelector('[data-session-stay]')?.addEventListener('click', async ()
   try { await ask({ method: 'POST', body: token }) } catch { await ask().catch(() => {}) }
   say()
 })
+// Typing in any form counts as activity. The service still ends the session at its absolute limit.
+const typingInterval = Math.min(60, warnFor) * 1000
+let extended = Date.now()
+document.addEventListener('input', () => {
+  if (Date.now() - extended < typingInterval) return
+  extended = Date.now()
+  ask({ method: 'POST', body: token }).then(() => left() > warnFor && wait(left() - warnFor), () => {})
+})
+// Signing in again leads back to this page, where any draft is restored.
+over.querySelector('a').href = `/sign-in?to=${location.pathname}`
 document.querySelectorAll('[data-session-close]').forEach(button =>
   button.addEventListener('click', () => {
     clearTimeout(timer)

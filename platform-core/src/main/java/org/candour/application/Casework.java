@@ -40,6 +40,7 @@ import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
+import org.candour.application.people.auth.FormDraftService;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.policy.DraftService;
@@ -252,6 +253,11 @@ public class Casework {
   @Produces
   public NoteService notes() {
     return new NoteService(queries);
+  }
+
+  @Produces
+  public FormDraftService formDrafts() {
+    return new FormDraftService(queries);
   }
 
   /** Subject access requests. */

@@ -14,6 +14,7 @@ import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.messaging.mail.MailService;
+import org.candour.application.people.auth.FormDraftService;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.records.audittrail.ErasureCleanup;
 import org.candour.domain.tenancy.PartnershipId;
@@ -22,7 +23,8 @@ import org.eclipse.microprofile.config.Config;
 /**
  * Hourly maintenance, on one node at a time: completes outstanding erasures, rebuilds recurring
  * duties so that work lists show what has become due, deletes the private notes of people who have
- * left, and purges old sent messages. A partnership that has not changed is visited once a day.
+ * left, and purges old sent messages and expired saved forms. A partnership that has not changed is
+ * visited once a day.
  */
 @SingletonBean
 public class HourlyMaintenanceJob implements Job {
@@ -37,6 +39,7 @@ public class HourlyMaintenanceJob implements Job {
   private final RecurringDutyProjector recurringDuties;
   private final ErasureCleanup erasureCleanup;
   private final NoteService noteService;
+  private final FormDraftService formDrafts;
   private final MailService mailService;
   private final PartnershipService partnershipService;
   private final InstantSource clock;
@@ -47,6 +50,7 @@ public class HourlyMaintenanceJob implements Job {
       RecurringDutyProjector recurringDuties,
       ErasureCleanup erasureCleanup,
       NoteService noteService,
+      FormDraftService formDrafts,
       MailService mailService,
       PartnershipService partnershipService,
       InstantSource clock,
@@ -54,6 +58,7 @@ public class HourlyMaintenanceJob implements Job {
     this.recurringDuties = recurringDuties;
     this.erasureCleanup = erasureCleanup;
     this.noteService = noteService;
+    this.formDrafts = formDrafts;
     this.mailService = mailService;
     this.partnershipService = partnershipService;
     this.clock = clock;
@@ -84,6 +89,7 @@ public class HourlyMaintenanceJob implements Job {
       erasureCleanup.run(partnership);
       recurringDuties.rebuild(partnership);
       noteService.purgeLeavers(partnership);
+      formDrafts.purgeExpired(partnership);
       mailService.purge(partnership, sentRetention);
       partnershipService.backfillCaseProjections(partnership);
       return activity.nextDay(now);

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class TransactionCountIT extends BrowserTest {
 
-  private static final int MOST = 5;
+  private static final int MOST = 6;
 
   /** Tries several times, because background work sometimes adds transactions. */
   @Test
-  void takes_at_most_five_transactions() {
+  void takes_at_most_six_transactions() {
     BrowserUser v = new BrowserUser(page(), "stockport");
     List<Long> counted = new ArrayList<>();
     do {

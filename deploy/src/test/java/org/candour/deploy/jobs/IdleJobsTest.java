@@ -144,6 +144,7 @@ class IdleJobsTest {
                 duties,
                 casework.erasureCleanup(),
                 casework.notes(),
+                casework.formDrafts(),
                 casework.mail(),
                 casework.partnerships(),
                 clock,

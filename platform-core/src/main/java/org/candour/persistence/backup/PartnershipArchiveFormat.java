@@ -41,6 +41,7 @@ final class PartnershipArchiveFormat {
                            past_review, past_item: imported reviews, with their findings, recommendations and actions
                            case_summary: what charts and reports count of each case
                            own_note: what people noted for themselves
+                           kept_form: private drafts of forms, and forms that only their browser can decrypt
                            finding, learning_request: themes of findings; who was sent bulletins and invitations
                            survey_link, survey_reply, survey_answer: surveys of courses
                            comment_task: who has a draft to comment on, or comments to answer

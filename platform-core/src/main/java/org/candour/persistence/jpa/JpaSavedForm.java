@@ -20,7 +20,7 @@ import org.candour.proof.ByteString;
     name = "savedForm.of",
     query =
         "select r from JpaSavedForm r where r.partnership = :p and r.person = :person"
-            + " and r.keptUntil > :now order by r.id")
+            + " and r.keptUntil > :now and r.id not like 'd-%' order by r.id")
 @NamedQuery(
     name = "savedForm.delete",
     query =

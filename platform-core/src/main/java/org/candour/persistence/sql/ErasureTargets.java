@@ -98,9 +98,9 @@ public record ErasureTargets(Sql sql) {
             + " and operation in ('DoDuty', 'TakeBackDuty', 'Erase')"
             + " and exists (select 1 from subject d where d.partnership = reply.partnership"
             + " and d.id = ? and d.kind = 'body')");
-    // saved forms are encrypted with keys that only browsers hold and cannot be matched to a case,
-    // so delete all
-    remove.put("kept_form", "delete from kept_form where partnership = ?");
+    // saved forms other than drafts are encrypted with keys that only browsers hold and cannot be
+    // matched to a case, so delete all
+    remove.put("kept_form", "delete from kept_form where partnership = ? and content is null");
     return remove;
   }
 
@@ -108,6 +108,10 @@ public record ErasureTargets(Sql sql) {
     DRAFTS
         .values()
         .forEach(statement -> sql.update(statement, parameters(statement, partnership, caseId)));
+    sql.update(
+        "delete from kept_form where partnership = ? and find_in_set(?, subjects)",
+        partnership.value(),
+        caseId);
   }
 
   int countPacks(PartnershipId partnership, String subject) {

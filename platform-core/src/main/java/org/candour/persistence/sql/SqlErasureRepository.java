@@ -82,7 +82,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
   @Override
   public int countSavedForms(PartnershipId partnership, Instant now) {
     return sql.query(
-            "select count(*) from kept_form where partnership = ? and kept_until > ?",
+            "select count(*) from kept_form where partnership = ? and content is null and kept_until > ?",
             row -> row.getInt(1),
             List.of(partnership.value(), SqlTimestamps.forComparison(now)))
         .get(0);

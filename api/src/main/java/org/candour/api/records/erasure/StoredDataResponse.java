@@ -21,6 +21,7 @@ public record StoredDataResponse(
       DraftCounts draftReturns,
       DraftCounts privateNotes,
       DraftCounts draftMinutes,
+      DraftCounts formDrafts,
       int packFiles,
       int savedForms,
       List<CopyResponse> copies) {
@@ -29,6 +30,7 @@ public record StoredDataResponse(
           DraftCounts.of(impact.draftReturns()),
           DraftCounts.of(impact.privateNotes()),
           DraftCounts.of(impact.draftMinutes()),
+          DraftCounts.of(impact.formDrafts()),
           impact.packFiles(),
           impact.savedForms(),
           impact.copies().stream()

@@ -15,6 +15,7 @@ public record PersonSearchResponse(
     long total,
     List<String> notSearched,
     List<String> noteAuthors,
+    List<String> draftAuthors,
     List<String> agenciesWithDrafts)
     implements JsonResponse {
 
@@ -36,6 +37,7 @@ public record PersonSearchResponse(
         page.total(),
         NotSearched.BY_SUBJECT_ACCESS,
         found.noteAuthors(),
+        found.draftAuthors(),
         found.agenciesWithDrafts());
   }
 

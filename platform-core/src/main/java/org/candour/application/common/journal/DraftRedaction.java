@@ -15,6 +15,8 @@ import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.common.store.erasure.ErasureRepository;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
+import org.candour.application.common.store.notes.FormDraftRepository;
+import org.candour.application.common.store.notes.FormDraftRow;
 import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.returns.DraftAnswerRow;
@@ -32,8 +34,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
 /**
- * The changes that erasing some journal values makes to unsent work: draft returns, private notes
- * and draft minutes.
+ * The changes that erasing some journal values makes to unsent work: draft returns, private notes,
+ * draft minutes and drafts of forms.
  *
  * <p>The confirmation page counts these changes and the erasure applies them, so the two cannot
  * disagree.
@@ -43,7 +45,8 @@ public final class DraftRedaction {
   public enum Kind {
     DRAFT_RETURN,
     PRIVATE_NOTE,
-    DRAFT_MINUTES
+    DRAFT_MINUTES,
+    FORM_DRAFT
   }
 
   /** One draft, with the writes that redact it; none if it does not quote the erased values. */
@@ -87,6 +90,7 @@ public final class DraftRedaction {
     } else {
       minutesOfErasedNotes().forEach(this::planMinutes);
     }
+    tx.repository(FormDraftRepository.class).about(partnership, subject).forEach(this::planForm);
   }
 
   /** The draft minutes about a case, in every meeting that has it on the agenda. */
@@ -198,6 +202,13 @@ public final class DraftRedaction {
         text ->
             requireWritten(
                 tx.repository(DraftMinutesRepository.class).put(partnership, row.revised(text))));
+  }
+
+  private void planForm(FormDraftRow draft) {
+    FormDraftRow redacted = draft.withValues(redactor::redact);
+    Runnable write = () -> tx.repository(FormDraftRepository.class).put(partnership, redacted);
+    drafts.add(
+        new Draft(Kind.FORM_DRAFT, draft, redacted.equals(draft) ? List.of() : List.of(write)));
   }
 
   private void plan(Kind kind, Object row, ByteString content, Consumer<ByteString> write) {

@@ -9,7 +9,7 @@ import org.candour.domain.tenancy.PersonId;
 public interface SavedFormRepository {
   void save(PartnershipId partnership, SavedFormRow form);
 
-  /** Returns a person's unexpired forms, oldest first. */
+  /** Returns a person's unexpired forms other than drafts, oldest first. */
   List<SavedFormRow> of(PartnershipId partnership, PersonId person, Instant now);
 
   /** Deletes a form. Returns false if the person has none with this id. */

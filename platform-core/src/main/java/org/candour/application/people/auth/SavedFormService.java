@@ -41,7 +41,12 @@ public class SavedFormService {
     /** Changed nothing; its response page is rebuilt if the user navigates back. */
     ANSWERED("a-"),
     /** Refused or queried; the input is restored if the user navigates back. */
-    GIVEN_BACK("b-");
+    GIVEN_BACK("b-"),
+    /**
+     * Typed in a long form. {@link FormDraftService} keeps these, in place of the first and third
+     * kind.
+     */
+    DRAFT("d-");
 
     private final String idPrefix;
 
@@ -51,10 +56,14 @@ public class SavedFormService {
 
     /** Returns the purpose encoded in a form id. */
     public static Purpose of(String id) {
-      if (id.startsWith(ANSWERED.idPrefix)) {
-        return ANSWERED;
-      }
-      return id.startsWith(GIVEN_BACK.idPrefix) ? GIVEN_BACK : TOO_LATE;
+      return Stream.of(ANSWERED, GIVEN_BACK, DRAFT)
+          .filter(purpose -> id.startsWith(purpose.idPrefix))
+          .findFirst()
+          .orElse(TOO_LATE);
+    }
+
+    public String idPrefix() {
+      return idPrefix;
     }
   }
 

@@ -20,6 +20,7 @@ public record ErasureImpact(
     Drafts draftReturns,
     Drafts privateNotes,
     Drafts draftMinutes,
+    Drafts formDrafts,
     int packFiles,
     int savedForms,
     List<Copy> copies) {
@@ -29,6 +30,7 @@ public record ErasureImpact(
         draftReturns,
         privateNotes,
         draftMinutes,
+        formDrafts,
         packFiles,
         savedForms,
         Stream.concat(copies.stream(), more.stream()).toList());
@@ -62,6 +64,7 @@ public record ErasureImpact(
         count.apply(DraftRedaction.Kind.DRAFT_RETURN),
         count.apply(DraftRedaction.Kind.PRIVATE_NOTE),
         count.apply(DraftRedaction.Kind.DRAFT_MINUTES),
+        count.apply(DraftRedaction.Kind.FORM_DRAFT),
         repository.countPackFiles(request.partnership(), subject),
         repository.countSavedForms(request.partnership(), request.now()),
         List.of());

@@ -18,6 +18,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.notes.FormDraftRepository;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Excerpt;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Result;
 import org.candour.application.work.search.Batches;
@@ -170,6 +171,14 @@ record PersonSearch(
             .tx()
             .repository(SearchRepository.class)
             .otherNoteAuthors(partnership, scope)
+            .stream()
+            .map(author -> PersonNames.nameOf(names, author))
+            .sorted(NameComparator.UK)
+            .toList(),
+        request
+            .tx()
+            .repository(FormDraftRepository.class)
+            .authors(partnership, request.now())
             .stream()
             .map(author -> PersonNames.nameOf(names, author))
             .sorted(NameComparator.UK)

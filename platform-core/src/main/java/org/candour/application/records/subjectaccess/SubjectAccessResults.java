@@ -8,10 +8,14 @@ import org.candour.application.common.request.ListRows;
  *
  * @param noteAuthors the other people who keep private notes, whatever those say. They are not
  *     searched, since even a count of matches would let the user probe them.
+ * @param draftAuthors the people who have drafts of forms, on the same terms
  * @param agenciesWithDrafts the agencies that have draft returns, on the same terms
  */
 public record SubjectAccessResults(
-    ListRows.Page<Result> results, List<String> noteAuthors, List<String> agenciesWithDrafts) {
+    ListRows.Page<Result> results,
+    List<String> noteAuthors,
+    List<String> draftAuthors,
+    List<String> agenciesWithDrafts) {
 
   /**
    * A case, meeting or person's record that matches.

@@ -41,6 +41,7 @@ public final class NotSearched {
           SCRUTINY_DRAFTS,
           ATTACHMENTS,
           DRAFT_RETURNS,
+          "Private drafts of forms that have not been sent",
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
           OTHER_BUSINESS,

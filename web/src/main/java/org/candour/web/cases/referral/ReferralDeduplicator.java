@@ -13,6 +13,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.savedforms.DraftToken;
 
 /**
  * Deduplicates referrals. An identical referral sent from the same browser on the same day (after
@@ -20,7 +21,8 @@ import org.candour.web.common.form.FormData;
  */
 final class ReferralDeduplicator {
   /** The form fields that describe the page state and not the case. */
-  private static final Set<String> PAGE_STATE_FIELDS = Set.of("shown", "sure", "seen");
+  private static final Set<String> PAGE_STATE_FIELDS =
+      Set.of("shown", "sure", "seen", DraftToken.FIELD);
 
   /**
    * The CSRF token field. Its value identifies the browser, because it is the same on all of that

@@ -26,6 +26,7 @@ import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.EditFormStamper;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.savedforms.FormDrafts;
 import org.candour.web.common.savedforms.FormInputRestorer;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.eclipse.krazo.engine.Viewable;
@@ -42,6 +43,7 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
   @Inject SessionLimits limits;
   @Inject PageClock clock;
   @Inject FormInputRestorer restorer;
+  @Inject FormDrafts drafts;
   @Inject Models models;
 
   @Context
@@ -70,9 +72,11 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
     model.put("sandbox", SandboxBanner.of(request));
     FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
     boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
-    String page =
-        restorer.refill(
-            EditFormStamper.stamp(templates.render(view.getView(), model), done, request), request);
+    String page = EditFormStamper.stamp(templates.render(view.getView(), model), done, request);
+    if (model.containsKey("form") && model.get("page") instanceof Page layout && !layout.closed()) {
+      page = drafts.addTo(page, done, request);
+    }
+    page = restorer.refill(page, request);
     page =
         restorer.addBackUrl(
             page, done, request, cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie));

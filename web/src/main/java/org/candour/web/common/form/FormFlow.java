@@ -22,6 +22,12 @@ import org.candour.web.common.PageResponses;
  * the version tag. Build one for each request.
  */
 public final class FormFlow {
+  /**
+   * Marks a successful response after which the form's draft is kept. It is removed before the
+   * response is sent.
+   */
+  public static final String KEEPS_DRAFT = "Candour-Keeps-Draft";
+
   private static final int OK = 200;
   private static final int CONFLICT = 409;
   private static final int REFUSED = 422;
@@ -126,6 +132,11 @@ public final class FormFlow {
                     forecast.apply(data),
                     effect -> render(OK, data, List.of(), form -> checkPage.apply(data, effect))));
     return this;
+  }
+
+  /** Keeps the draft after a success, for a button that records only part of its form. */
+  public static Response keepingDraft(Response response) {
+    return Response.fromResponse(response).header(KEEPS_DRAFT, "yes").build();
   }
 
   public Response show() {

@@ -39,6 +39,11 @@ record CurrentPage(int status, String html) {
     return new CurrentPage(page.status, page.body.toString(StandardCharsets.UTF_8));
   }
 
+  /** Whether this is the inner request, whose page must show the record and no draft. */
+  static boolean isRendering(HttpServletRequest request) {
+    return request.getAttribute(Get.class.getName()) != null;
+  }
+
   private static Capture get(HttpServletRequest request, HttpServletResponse response, URI url)
       throws IOException, ServletException {
     Capture capture = new Capture(response);
@@ -54,6 +59,7 @@ record CurrentPage(int status, String html) {
     Get(HttpServletRequest request, URI url) {
       super(request);
       this.url = url;
+      attributes.put(Get.class.getName(), url);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,26 +26,42 @@ record EditForm(Element element, int start, int contentStart, int end) {
   private static final Pattern FORM =
       Pattern.compile("(<form\\b[^>]*\\sdata-edits\\b[^>]*>).*?</form>", Pattern.DOTALL);
 
+  private static final Pattern ANY_FORM =
+      Pattern.compile("(<form\\b[^>]*>).*?</form>", Pattern.DOTALL);
+
+  private static final String ALL_CONTROLS =
+      ":is(input, textarea, select)[name]:not([type=hidden], [type=submit], [type=file], [disabled])";
+
   /**
    * A control marked {@code data-not-stored} is about the submission itself, and is left as it was
    * sent.
    */
-  private static final String CONTROLS =
-      ":is(input, textarea, select)[name]:not([type=hidden], [type=submit], [type=file], [disabled], [data-not-stored])";
+  private static final String CONTROLS = ALL_CONTROLS + ":not([data-not-stored])";
 
   static List<EditForm> in(String page) {
-    return !page.contains("data-edits")
-        ? List.of()
-        : FORM.matcher(page)
+    return page.contains("data-edits")
+        ? FORM.matcher(page).results().map(EditForm::parse).toList()
+        : List.of();
+  }
+
+  /** Returns the forms that may save drafts, whether or not they edit stored values. */
+  static List<EditForm> withTextAreaIn(String page) {
+    return page.contains("<textarea")
+        ? ANY_FORM
+            .matcher(page)
             .results()
-            .map(
-                form ->
-                    new EditForm(
-                        Jsoup.parseBodyFragment(form.group()).expectFirst("form"),
-                        form.start(),
-                        form.end(1),
-                        form.end()))
-            .toList();
+            .filter(form -> form.group().contains("<textarea"))
+            .map(EditForm::parse)
+            .toList()
+        : List.of();
+  }
+
+  private static EditForm parse(MatchResult form) {
+    return new EditForm(
+        Jsoup.parseBodyFragment(form.group()).expectFirst("form"),
+        form.start(),
+        form.end(1),
+        form.end());
   }
 
   /** Whether this is the form that was posted to this path with this baseline. */
@@ -88,8 +105,17 @@ record EditForm(Element element, int start, int contentStart, int end) {
    * values.
    */
   Map<String, List<String>> values() {
+    return values(CONTROLS);
+  }
+
+  /** Like {@link #values()}, but includes the controls that are not stored values. */
+  Map<String, List<String>> allValues() {
+    return values(ALL_CONTROLS);
+  }
+
+  private Map<String, List<String>> values(String controls) {
     Map<String, List<String>> values = new LinkedHashMap<>();
-    for (Element control : element.select(CONTROLS)) {
+    for (Element control : element.select(controls)) {
       List<String> own = values.computeIfAbsent(control.attr("name"), name -> new ArrayList<>());
       if (control.nameIs("select")) {
         Stream.concat(

@@ -17,8 +17,11 @@ import org.candour.proof.ByteString;
  * @param query the query with which the form's action URL shows the same form again
  * @param marks the hash of each question's values, by the hash of its name
  */
-record FormBaseline(String query, Map<String, String> marks) {
+public record FormBaseline(String query, Map<String, String> marks) {
   static final String FIELD = "as-shown";
+
+  /** For a form whose original values are not known. Everything in it counts as changed. */
+  static final FormBaseline UNKNOWN = new FormBaseline("", Map.of());
 
   /** Matches the start of the field in a URL-encoded or multipart body. */
   private static final Pattern IN_BODY =
@@ -84,6 +87,22 @@ record FormBaseline(String query, Map<String, String> marks) {
 
   static String questionOf(String field) {
     return PART.matcher(field).replaceFirst("");
+  }
+
+  /** Whether the form showed this field's question. */
+  boolean asks(String field) {
+    return shown(questionOf(field)).isPresent();
+  }
+
+  /** Returns the baseline of only those questions whose submitted values differ from it. */
+  FormBaseline changedIn(Map<String, List<String>> sent) {
+    Map<String, String> now = of(query, sent).marks();
+    String blank = hash("");
+    Map<String, String> changed = new TreeMap<>(marks);
+    changed
+        .entrySet()
+        .removeIf(mark -> mark.getValue().equals(now.getOrDefault(mark.getKey(), blank)));
+    return new FormBaseline(query, changed);
   }
 
   /** Returns the hash of what the form showed for a question; empty if it did not ask it. */

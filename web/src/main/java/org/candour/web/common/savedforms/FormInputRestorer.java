@@ -60,17 +60,22 @@ public class FormInputRestorer {
       return page;
     }
     boolean written = !done && RefilledForm.containsForm(page, here);
+    Optional<DraftToken> draft =
+        FormBodyFilter.postedForm(request).flatMap(form -> DraftToken.in(form.fields()));
+    if (written && draft.isPresent()) {
+      return withBackUrl(page, draft.get().resumeUrl());
+    }
     Optional<SavedForms.SavedFormLink> kept =
         written ? this.savedForms.saveForBack(Purpose.GIVEN_BACK, request) : Optional.empty();
     kept.ifPresent(way -> setCookie.accept(way.cookie()));
     return written && kept.isEmpty() // not saved, so leave the browser able to resubmit
         ? page
-        : page.replace(
-            MAIN,
-            "id=\"main-content\" data-back=\""
-                + HtmlEscapingHandler.escape(
-                    kept.map(SavedForms.SavedFormLink::address).orElse(here))
-                + "\">");
+        : withBackUrl(page, kept.map(SavedForms.SavedFormLink::address).orElse(here));
+  }
+
+  private static String withBackUrl(String page, String url) {
+    return page.replace(
+        MAIN, "id=\"main-content\" data-back=\"" + HtmlEscapingHandler.escape(url) + "\">");
   }
 
   private String refilled(String page, String here, SavedForm form) {

@@ -49,6 +49,7 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
   HttpServletRequest http;
 
   @Inject SavedForms savedForms;
+  @Inject FormDrafts drafts;
 
   @Override
   public void filter(ContainerRequestContext request) {
@@ -97,6 +98,17 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
 
   private Response saveFormAndRedirect(ContainerRequestContext request, SessionState session) {
     Optional<RawPostedForm> form = form(request);
+    // A draft can be read in any browser, so a session that was ended on purpose may not write one.
+    Optional<String> draft =
+        form.filter(posted -> session.status() != SessionState.Standing.SIGNED_OUT)
+            .flatMap(posted -> drafts.save(session.person(), posted));
+    if (draft.isPresent()) {
+      String page = draft.get().replaceFirst("[?&]" + FormInputRestorer.PARAMETER + "=.*", "");
+      return Response.seeOther(
+              URI.create(
+                  "/session-ended?form=draft&to=" + (Urls.isLocalPath(page) ? page : "/kept")))
+          .build();
+    }
     Optional<String> cookie =
         form.flatMap(rawPostedForm -> saveForm(request, session, rawPostedForm));
     boolean files = form.filter(rawPostedForm -> !rawPostedForm.fileNames().isEmpty()).isPresent();
@@ -122,12 +134,13 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
   }
 
   /**
-   * Reads the form only if it targets a partnership page, has a valid CSRF token and is within the
-   * size limit.
+   * Reads the form only if it targets a partnership page or saves a draft, has a valid CSRF token
+   * and is within the size limit.
    */
   private Optional<RawPostedForm> form(ContainerRequestContext request) {
     MediaType type = request.getMediaType();
-    if (type == null || partnership(request).isEmpty() || !Urls.isLocalPath(path(request))) {
+    boolean forPage = partnership(request).isPresent() && Urls.isLocalPath(path(request));
+    if (type == null || !(forPage || path(request).equals("/kept/draft"))) {
       return Optional.empty();
     }
     InputStream body = request.getEntityStream();

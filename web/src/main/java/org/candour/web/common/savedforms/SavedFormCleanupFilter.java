@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ public class SavedFormCleanupFilter implements ContainerResponseFilter {
       String person = http.getUserPrincipal().getName();
       first(request.getUriInfo().getQueryParameters().get(FormInputRestorer.PARAMETER))
           .or(() -> completedFormId(response))
+          .filter(id -> Purpose.of(id) != Purpose.DRAFT) // left to DraftFilter
           .ifPresent(id -> drop(partnership.get(), person, id));
     }
   }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.crypto.Secret;
@@ -102,7 +103,8 @@ public class SavedForms {
 
   /** Returns the saved form with which the page's URL asks to be refilled. */
   Optional<SavedForm> formToRefill(HttpServletRequest request) {
-    return findByUrl(request, purpose -> purpose != Purpose.ANSWERED);
+    return findByUrl(
+        request, purpose -> purpose == Purpose.TOO_LATE || purpose == Purpose.GIVEN_BACK);
   }
 
   private Optional<SavedForm> findByUrl(HttpServletRequest request, Predicate<Purpose> purposes) {
@@ -187,7 +189,9 @@ public class SavedForms {
 
   /** Returns the free text that the user wrote, as far as it can be identified. */
   public static List<String> texts(SavedForm form) {
-    return FormInputRestorer.freeTexts(form.fields());
+    return Purpose.of(form.id()) == Purpose.DRAFT
+        ? DraftAnswers.of(form).textsOutside(Set.of())
+        : FormInputRestorer.freeTexts(form.fields());
   }
 
   /** Returns the names of the files submitted with the form, which must be selected again. */

@@ -29,6 +29,7 @@ public class StaleFormFilter implements ContainerRequestFilter {
   HttpServletRequest http;
 
   @Inject TemplateRenderer templates;
+  @Inject FormDrafts drafts;
 
   /** A question that another person changed, with their answer. */
   public record Conflict(String label, String answer) {}
@@ -78,7 +79,7 @@ public class StaleFormFilter implements ContainerRequestFilter {
       request.abortWith(
           Response.status(Response.Status.CONFLICT)
               .type("text/html;charset=UTF-8")
-              .entity(conflictPage(page.html(), form, merge, templates))
+              .entity(drafts.addTo(conflictPage(page.html(), form, merge, templates), false, http))
               .build());
     }
   }

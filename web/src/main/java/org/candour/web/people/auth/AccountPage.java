@@ -24,6 +24,7 @@ public record AccountPage(String roles, String agencies, List<Link> settings, Li
             "Your telephone number and cover",
             base + "/people/reach?who=" + Urls.encode(caller.user().person().value())));
     settings.add(Link.to("Email settings", base + "/mail"));
+    settings.add(Link.to("Your drafts", "/kept"));
     settings.add(Link.to("Where you are signed in", "/sessions"));
     signInSettings.ifPresent(
         url -> settings.add(Link.to("Your password, authenticator app and passkeys", url)));

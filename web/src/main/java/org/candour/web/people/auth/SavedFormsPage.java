@@ -5,8 +5,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.people.auth.SavedForm;
+import org.candour.application.people.auth.SavedFormService;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Urls;
+import org.candour.web.common.savedforms.DraftToken;
 import org.candour.web.common.savedforms.SavedForms;
 
 /** View model listing the user's saved forms, with the URL for continuing without them. */
@@ -59,6 +61,9 @@ public record SavedFormsPage(List<SavedFormRow> forms, String to) {
   }
 
   private static String resumeUrl(SavedForm form) {
+    if (SavedFormService.Purpose.of(form.id()) == SavedFormService.Purpose.DRAFT) {
+      return DraftToken.resumeUrl(form.address(), form.id());
+    }
     List<String> fieldNames = form.address().endsWith(TEXTS) ? WHICH_TEXT : CHOICES;
     Stream<String> choices =
         fieldNames.stream()

@@ -13,8 +13,8 @@ import org.candour.domain.rule.Plural;
  * @param idle the formatted idle timeout
  * @param longest the formatted maximum session length
  * @param kept the formatted retention period of a saved form
- * @param form {@code kept}, {@code files} if it was saved without its files, {@code lost}, or empty
- *     if no form was posted
+ * @param form {@code draft}, {@code kept}, {@code files} if it was saved without its files, {@code
+ *     lost}, or empty if no form was posted
  */
 public record SessionEndedPage(String idle, String longest, String kept, String to, String form) {
   static SessionEndedPage of(SessionLimits limits, String to, String form) {

@@ -23,6 +23,7 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
     summary.describe(impact.privateNotes(), "private note", "private notes");
     summary.describe(
         impact.draftMinutes(), "section of draft minutes", "sections of draft minutes");
+    summary.describe(impact.formDrafts(), "private draft of a form", "private drafts of forms");
     add(
         summary.lost,
         impact.packFiles(),

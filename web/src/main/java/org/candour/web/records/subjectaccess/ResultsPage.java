@@ -20,6 +20,7 @@ public record ResultsPage(
     FormPager pager,
     List<String> notSearched,
     String noteAuthors,
+    String draftAuthors,
     String agenciesWithDrafts) {
 
   /**
@@ -43,6 +44,7 @@ public record ResultsPage(
         FormPager.of(results.results()),
         NotSearched.BY_SUBJECT_ACCESS,
         String.join(", ", results.noteAuthors()),
+        String.join(", ", results.draftAuthors()),
         String.join(", ", results.agenciesWithDrafts()));
   }
 

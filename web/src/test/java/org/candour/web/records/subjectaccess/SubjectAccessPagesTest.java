@@ -31,7 +31,7 @@ class SubjectAccessPagesTest {
             new RecordId(RecordId.Kind.CASE, "T-1"), "Child <F>", "Ann Reed", true, 0, List.of());
     SubjectAccessResults results =
         new SubjectAccessResults(
-            new ListRows.Page<>(List.of(result), 1, 25, 1), List.of(), List.of());
+            new ListRows.Page<>(List.of(result), 1, 25, 1), List.of(), List.of(), List.of());
 
     assertThat(
             TestPageRenderer.page(

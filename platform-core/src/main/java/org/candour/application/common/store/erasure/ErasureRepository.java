@@ -24,7 +24,7 @@ public interface ErasureRepository {
   /** The draft minutes of a meeting. */
   List<MinutesTextRow> draftMinutes(PartnershipId partnership, String meeting);
 
-  /** Deletes the draft returns, private notes and draft minutes of a case. */
+  /** Deletes the draft returns, private notes, draft minutes and form drafts of a case. */
   void deleteDrafts(PartnershipId partnership, String caseId);
 
   /** How many generated pack files an erasure in this journal deletes. */

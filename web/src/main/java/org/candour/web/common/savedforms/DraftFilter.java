@@ -1,0 +1,88 @@
+package org.candour.web.common.savedforms;
+
+import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.HttpMethod;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Logger;
+import java.util.regex.Pattern;
+import org.candour.application.common.store.DatabaseUnavailableException;
+import org.candour.application.common.store.WriteConflictException;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.CsrfCookie;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageModel;
+import org.candour.web.common.form.FormFlow;
+
+/**
+ * Deletes the draft of a submitted form that was accepted, and saves the draft of one that was not:
+ * refused, previewed or shown again. It runs while a page is still a {@link PageModel}.
+ */
+@Provider
+@Priority(Priorities.USER + 1)
+public class DraftFilter implements ContainerResponseFilter {
+
+  private static final Logger LOG = Logger.getLogger(DraftFilter.class.getName());
+
+  /** Redirects that lead to a preview, or say that nothing was saved. */
+  private static final Pattern NOT_ACCEPTED =
+      Pattern.compile("[?&](" + FormInputRestorer.PARAMETER + "=|done=form_unavailable)");
+
+  private static final Set<Integer> NOT_ACCEPTED_STATUSES = Set.of(200, 303, 409, 422, 428);
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  HttpServletRequest http;
+
+  @Inject FormDrafts drafts;
+
+  @Override
+  public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+    boolean keeps = response.getHeaders().remove(FormFlow.KEEPS_DRAFT) != null;
+    if (!http.getMethod().equals(HttpMethod.POST)
+        || http.getUserPrincipal() == null
+        || !http.getRequestURI().startsWith("/p/")) {
+      return;
+    }
+    Optional<RawPostedForm> form =
+        FormBodyFilter.postedForm(http)
+            .filter(posted -> CsrfCookie.ofThisService().isValid(http, posted.token()));
+    Optional<DraftToken> token = form.flatMap(posted -> DraftToken.in(posted.fields()));
+    if (token.isEmpty()) {
+      return;
+    }
+    PersonId account = new PersonId(http.getUserPrincipal().getName());
+    try {
+      if (isAccepted(response) && !keeps) {
+        drafts.complete(account, token.get());
+      } else if (NOT_ACCEPTED_STATUSES.contains(response.getStatus())) {
+        drafts.save(account, form.orElseThrow());
+      }
+    } catch (DatabaseUnavailableException | WriteConflictException unavailable) {
+      // The user must still learn what became of the form itself.
+      LOG.warning("A draft could not be updated, because the database was unavailable");
+    }
+  }
+
+  private static boolean isAccepted(ContainerResponseContext response) {
+    if (response.getStatus() == Response.Status.SEE_OTHER.getStatusCode()) {
+      return !NOT_ACCEPTED
+          .matcher(String.valueOf(response.getHeaderString(HttpHeaders.LOCATION)))
+          .find();
+    }
+    return response.getStatus() == Response.Status.OK.getStatusCode()
+        && response.getEntity() instanceof PageModel model
+        && model.variables().get("page") instanceof Page page
+        && !page.banner().isEmpty();
+  }
+}

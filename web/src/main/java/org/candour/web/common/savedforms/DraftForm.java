@@ -1,0 +1,166 @@
+package org.candour.web.common.savedforms;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.candour.application.people.auth.SavedFormService.Purpose;
+import org.candour.proof.ByteString;
+import org.jsoup.nodes.Element;
+
+/**
+ * A rendered form that saves drafts: one with a long-text control, unless its template says
+ * otherwise.
+ *
+ * @param idPrefix the start of the id of each of its drafts
+ */
+record DraftForm(EditForm form, String idPrefix) {
+
+  /** Hidden fields that can differ between two showings of the same form. */
+  private static final Set<String> NOT_IDENTIFYING =
+      Set.of(
+          RawPostedForm.TOKEN,
+          RawPostedForm.TITLE,
+          FormBaseline.FIELD,
+          "key",
+          "seen",
+          "shown",
+          "sure",
+          "meant",
+          "revision",
+          "chronology",
+          "was",
+          "option",
+          "basis");
+
+  private static final Pattern DETAILS_OR_NAME =
+      Pattern.compile("<details\\b[^>]*>|</details>| name=\"([^\"]*)\"");
+
+  /** Finds the forms of the page at this URL. */
+  static List<DraftForm> in(String page, String url) {
+    List<DraftForm> forms = new ArrayList<>();
+    Map<String, Integer> occurrences = new HashMap<>();
+    for (EditForm form : EditForm.withTextAreaIn(page)) {
+      if (savesDrafts(form.element())) {
+        String identity = identity(form.element(), url);
+        String hash =
+            ByteString.utf8(identity + occurrences.merge(identity, 1, Integer::sum)).sha256().hex();
+        forms.add(
+            new DraftForm(
+                form, Purpose.DRAFT.idPrefix() + hash.substring(0, DraftToken.PART_LENGTH)));
+      }
+    }
+    return forms;
+  }
+
+  /** A form that already has a token is passing on the answers of another. */
+  private static boolean savesDrafts(Element form) {
+    return form.is("[method=post]:not([enctype], [data-draft=false])")
+        && form.selectFirst("textarea:not([name=why], [form])") != null
+        && form.selectFirst("input[name=" + RawPostedForm.TOKEN + "]") != null
+        && form.selectFirst("input[name=" + DraftToken.FIELD + "]") == null;
+  }
+
+  private static String identity(Element form, String url) {
+    String setting = form.hasAttr("data-draft") ? "data-draft" : "data-edits";
+    Predicate<String> identifies =
+        form.hasAttr(setting)
+            ? List.of(form.attr(setting).split(" ", -1))::contains
+            : name -> !NOT_IDENTIFYING.contains(name);
+    String action = form.attr("action").replaceFirst("#.*", "");
+    return form.select("input[type=hidden]").stream()
+        .filter(input -> identifies.test(input.attr("name")))
+        .map(input -> input.attr("name") + "=" + input.val())
+        .sorted()
+        .collect(Collectors.joining("\n", (action.isEmpty() ? url : action) + "\n", "\n"));
+  }
+
+  boolean owns(String draftId) {
+    return draftId.startsWith(idPrefix);
+  }
+
+  FormBaseline baseline() {
+    return FormBaseline.of("", form.allValues());
+  }
+
+  /** Whether the template has a button of its own that saves without sending. */
+  boolean hasSaveButton() {
+    return form.element().hasAttr("data-saves")
+        || form.element().selectFirst("[name=" + FormDrafts.SAVE_BUTTON + "]") != null;
+  }
+
+  /**
+   * A form's markup with a draft in it.
+   *
+   * @param changed the fields that now differ from the record
+   * @param conflicts the questions that a colleague has also changed since the draft was begun
+   * @param left what was typed in fields that the form no longer has
+   */
+  record Restored(
+      String html,
+      Set<String> changed,
+      List<StaleFormFilter.Conflict> conflicts,
+      List<String> left) {}
+
+  Restored restore(String html, DraftAnswers answers) {
+    Map<String, List<String>> current = form.allValues();
+    StaleFormMerge merge = StaleFormMerge.of(answers.baseline(), answers.fields(), current);
+    Set<String> stored =
+        form.values().keySet().stream().map(FormBaseline::questionOf).collect(Collectors.toSet());
+    Set<String> changed =
+        current.keySet().stream()
+            .filter(field -> differs(FormBaseline.questionOf(field), merge.fields(), current))
+            .collect(Collectors.toSet());
+    Set<String> present = new HashSet<>(form.element().select("[name]").eachAttr("name"));
+    return new Restored(
+        RefilledForm.ofFields(html, merge.fields()).page(),
+        changed,
+        merge.conflicts().stream()
+            .filter(stored::contains)
+            .map(
+                question ->
+                    new StaleFormFilter.Conflict(form.label(question), form.answer(question)))
+            .toList(),
+        answers.textsOutside(present));
+  }
+
+  private static boolean differs(
+      String question, Map<String, List<String>> one, Map<String, List<String>> other) {
+    return !FormBaseline.mark(question, one).equals(FormBaseline.mark(question, other));
+  }
+
+  /**
+   * Opens the folded sections around these fields, so that nothing restored is sent unseen.
+   *
+   * @param page a page up to the end of the form
+   * @param formStart where the form begins in it
+   */
+  static String unfold(String page, int formStart, Set<String> fields) {
+    Deque<Integer> enclosing = new ArrayDeque<>();
+    Set<Integer> toOpen = new HashSet<>();
+    Matcher tag = DETAILS_OR_NAME.matcher(page);
+    while (tag.find()) {
+      if (tag.group().startsWith("<details")) {
+        enclosing.push(tag.start());
+      } else if (tag.group(1) == null) {
+        enclosing.poll();
+      } else if (tag.start() > formStart && fields.contains(tag.group(1))) {
+        toOpen.addAll(enclosing);
+      }
+    }
+    return tag.replaceAll(
+        found -> {
+          boolean opens = toOpen.contains(found.start()) && !found.group().matches(".* open[ >].*");
+          return Matcher.quoteReplacement(
+              opens ? found.group().replace("<details", "<details open") : found.group());
+        });
+  }
+}

@@ -1,0 +1,60 @@
+package org.candour.web.common.savedforms;
+
+import java.util.List;
+import org.candour.application.people.auth.SavedForm;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+
+/**
+ * View model of the banner that says that a draft has been restored.
+ *
+ * @param blankUrl shows the form without the draft; empty if the page no longer has the form
+ * @param conflicts the questions that a colleague has also changed, with their answers
+ * @param texts what was typed in fields that are no longer on the page
+ * @param others the user's other drafts of the same form
+ */
+public record DraftNotice(
+    String partnership,
+    String id,
+    String saved,
+    String until,
+    String blankUrl,
+    List<StaleFormFilter.Conflict> conflicts,
+    List<String> texts,
+    List<Link> others) {
+
+  static DraftNotice restored(
+      SavedForm draft, DraftForm.Restored restored, List<SavedForm> ofForm, String blankUrl) {
+    List<Link> others =
+        ofForm.stream()
+            .filter(other -> !other.id().equals(draft.id()))
+            .map(
+                other ->
+                    Link.to(
+                        LondonTime.format(other.savedAt()),
+                        DraftToken.resumeUrl(other.address(), other.id())))
+            .toList();
+    return of(draft, blankUrl, restored.conflicts(), restored.left(), others);
+  }
+
+  static DraftNotice withoutForm(SavedForm draft) {
+    return of(draft, "", List.of(), SavedForms.texts(draft), List.of());
+  }
+
+  private static DraftNotice of(
+      SavedForm draft,
+      String blankUrl,
+      List<StaleFormFilter.Conflict> conflicts,
+      List<String> texts,
+      List<Link> others) {
+    return new DraftNotice(
+        draft.partnership().value(),
+        draft.id(),
+        LondonTime.format(draft.savedAt()),
+        LondonTime.format(LondonTime.dayOf(draft.until())),
+        blankUrl,
+        conflicts,
+        texts,
+        others);
+  }
+}
