@@ -97,9 +97,8 @@ public record BrowserUser(Page page, String partnership) {
         .forEach(n -> date(n, weekdaysAgo(20)));
   }
 
-  /** Marks the event as having already happened on this day. */
+  /** Says when it happened. A day before today makes it a report of a past event. */
   public void happened(LocalDate day) {
-    page.locator("input[name='basis'][value='report']").check(FORCED);
     date("happened", day);
   }
 
@@ -111,7 +110,7 @@ public record BrowserUser(Page page, String partnership) {
 
   /** Refers a case that was received some days ago and ends on the case page. */
   public String refers(String type, String agency, LocalDate received, Map<String, String> facts) {
-    open("/refer/" + type);
+    open("/refer/" + type + "?kept=none"); // without a draft that another test left
     page.locator("#agency").selectOption(agency);
     facts(facts);
     answersTheRest();

@@ -350,8 +350,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   private static String ownField(String field) {
     return switch (field) {
-      case "agency", "why" -> field;
-      case "happened" -> "basis";
+      case "agency", "why", "happened" -> field;
       default -> "";
     };
   }

@@ -115,7 +115,7 @@ record FactsForm(CaseView view, FormData formData) {
     if (view.framework().facts().containsKey(field)) {
       return FieldError.of(reason, FormAnswers.FACT + field);
     }
-    return FieldError.of(reason, field.equals("happened") ? "basis" : "");
+    return FieldError.of(reason, field.equals("happened") ? field : "");
   }
 
   private Map<String, Value> changed() {

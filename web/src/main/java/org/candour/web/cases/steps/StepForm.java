@@ -318,8 +318,7 @@ final class StepForm {
       case "until", "value", "on" -> dateField().name();
       case "reason" -> asksReason() ? field : "";
       case "agency" -> agencies().isEmpty() ? "" : field;
-      case "happened" -> formData.is("basis", "report") ? field : "basis";
-      case "why" -> field;
+      case "happened", "why" -> field;
       default -> "";
     };
   }

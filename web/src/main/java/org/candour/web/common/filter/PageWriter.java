@@ -18,7 +18,9 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.people.auth.SessionLimits;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.CsrfField;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
@@ -69,6 +71,7 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
     Map<String, Object> model = new HashMap<>(models.asMap());
     model.put("csrf", new CsrfField(mvc.getCsrf().getName(), mvc.getCsrf().getToken()));
     model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
+    model.put("currentDate", Optional.of(LondonTime.dayOf(clock.instant())));
     model.put("sandbox", SandboxBanner.of(request));
     FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
     boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();

@@ -1,6 +1,9 @@
 package org.candour.web.common.form;
 
+import org.candour.domain.time.OnDate;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
@@ -24,9 +27,32 @@ public final class CommandOptionFields {
               Set.of("act", "report")::contains,
               "Select whether you are doing this now or it has already happened");
 
+  /** Marks a basis that follows from the date, and so changes if the date does. */
+  private static final String INFERRED = "basis-inferred";
+
   private CommandOptionFields() {}
 
-  static CommandOptions options(FormData data) {
+  /**
+   * Gives a form that says when it happened, but not on what basis, the basis that its date
+   * implies. Today without a time means that the user is doing it now. Anything else is a report,
+   * whose date is then checked as usual.
+   */
+  public static FormData withBasis(FormData data, LocalDate today) {
+    if (!data.text(BASIS.name()).isEmpty()
+        || !data.fields().containsKey(HAPPENED.name() + "-day")) {
+      return data;
+    }
+    FormData report = data.with(BASIS.name(), "report").with(INFERRED, "yes");
+    return HAPPENED.find(report).equals(Optional.of(new OnDate(today)))
+        ? report.with(BASIS.name(), "act")
+        : report;
+  }
+
+  static boolean isReportOnly(FormData data) {
+    return isPastEvent(data) && !data.is(INFERRED, "yes");
+  }
+
+  public static CommandOptions options(FormData data) {
     return new CommandOptions(
             isPastEvent(data) ? EntryBasis.REPORT : EntryBasis.ACT,
             HAPPENED.find(data),

@@ -1,5 +1,6 @@
 package org.candour.web.common.form;
 
+import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Form;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.PageClock;
 
 /** Lets a controller's method take the posted form as a {@link FormData}. */
 @Provider
@@ -20,6 +23,8 @@ public class FormDataReader implements MessageBodyReader<FormData> {
   @Context
   @SuppressWarnings("NullAway.Init")
   Providers providers;
+
+  @Inject PageClock clock;
 
   @Override
   public boolean isReadable(
@@ -38,7 +43,9 @@ public class FormDataReader implements MessageBodyReader<FormData> {
       throws IOException {
     MessageBodyReader<Form> standard =
         providers.getMessageBodyReader(Form.class, Form.class, annotations, media);
-    return new FormData(
-        standard.readFrom(Form.class, Form.class, annotations, media, headers, body).asMap());
+    FormData data =
+        new FormData(
+            standard.readFrom(Form.class, Form.class, annotations, media, headers, body).asMap());
+    return CommandOptionFields.withBasis(data, LondonTime.dayOf(clock.instant()));
   }
 }

@@ -84,7 +84,7 @@ public final class FormFlow {
     return this;
   }
 
-  /** Reads and checks the fields that say that it has already happened, and when. */
+  /** Reads and checks the date on which it happened, which can make it a report of a past event. */
   public FormFlow acceptingPastEvent() {
     acceptsPastEvent = true;
     return check(CommandOptionFields::validate)

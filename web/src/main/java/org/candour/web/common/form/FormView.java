@@ -1,7 +1,9 @@
 package org.candour.web.common.form;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -43,6 +45,25 @@ public record FormView(FormData data, List<FieldError> errors, String versionTag
    */
   public boolean asksWhy() {
     return errors.stream().anyMatch(FieldError::overridable) || CommandOptionFields.hasReason(data);
+  }
+
+  /** Returns what to show for when it happened: what was entered, or else today. */
+  public Question.Parts happened(Optional<LocalDate> today) {
+    String name = CommandOptionFields.HAPPENED.name();
+    boolean entered = !data.after(name + "-").isEmpty();
+    return Question.Parts.of(
+        name, today.filter(day -> !entered).map(day -> data.with(name, day)).orElse(data));
+  }
+
+  /** Returns the error about when it happened, or about its being a past event at all. */
+  public String happenedError() {
+    String ofDate = error(CommandOptionFields.HAPPENED.name());
+    return ofDate.isEmpty() ? error("basis") : ofDate;
+  }
+
+  /** Whether the form was opened to report a past event, so that even today's date is one. */
+  public boolean reportsOnly() {
+    return CommandOptionFields.isReportOnly(data);
   }
 
   public ControlView control(String name, Object label, Map<String, Object> settings) {

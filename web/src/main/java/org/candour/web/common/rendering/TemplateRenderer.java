@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
@@ -46,6 +47,7 @@ public class TemplateRenderer {
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
     all.putIfAbsent("posted", Map.of());
+    all.putIfAbsent("currentDate", Optional.empty());
     all.putIfAbsent("form", FormView.empty());
     all.put("confirmsMatches", false);
     all.putIfAbsent("demo", demo);

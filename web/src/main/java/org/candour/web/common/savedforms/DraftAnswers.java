@@ -23,7 +23,8 @@ record DraftAnswers(FormBaseline baseline, Map<String, List<String>> fields) {
           "key",
           "seen",
           "shown",
-          "stage");
+          "stage",
+          "basis-inferred");
 
   static DraftAnswers changedIn(Map<String, List<String>> sent, FormBaseline shown) {
     FormBaseline changed = shown.changedIn(sent);

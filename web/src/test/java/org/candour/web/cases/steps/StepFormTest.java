@@ -218,10 +218,10 @@ class StepFormTest {
         Step step = scenes.type.step(offer.step()).orElseThrow();
         if (offer.act() == Offer.Act.DO && !(step.owner() instanceof Owner.ByAgency)) {
           String html = render(view, offer);
-          if (html.contains("How are you recording this?")) {
-            boolean now = html.contains("I am doing it now");
+          if (html.contains("When did it happen?")) {
+            boolean now = html.contains("if you are doing it now");
             assertThat(now).as("%s: %s", scenes, step.id()).isEqualTo(clerkMayDo(scenes, step));
-            assertThat(html).contains(now ? "value=\"act\" checked" : "value=\"report\" checked");
+            assertThat(html.contains("name=\"basis\" value=\"report\"")).isEqualTo(!now);
             offered.add(now);
           }
         }

@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -93,6 +94,41 @@ class FormFlowTest {
     assertThat(sent)
         .extracting(CommandOptions::basis)
         .containsExactly(EntryBasis.ACT, EntryBasis.REPORT);
+  }
+
+  @Test
+  void takes_today_without_a_time_for_an_act_and_any_other_date_for_a_report() {
+    LocalDate today = LocalDate.of(2026, 1, 14);
+    FormData now = VALID.with("happened", today);
+
+    for (FormData data :
+        List.of(
+            now,
+            VALID,
+            now.with("happened-time", "9am"),
+            now.with("happened-day", "13"),
+            now.with("basis", "report"))) {
+      submit(
+          flow().acceptingPastEvent(),
+          CommandOptionFields.withBasis(data, today),
+          new Outcome.Done<>(""));
+    }
+
+    assertThat(sent)
+        .extracting(CommandOptions::basis)
+        .containsExactly(
+            EntryBasis.ACT,
+            EntryBasis.ACT,
+            EntryBasis.REPORT,
+            EntryBasis.REPORT,
+            EntryBasis.REPORT);
+    FormData impossible = CommandOptionFields.withBasis(now.with("happened-day", "32"), today);
+    FormView shown = form(submit(flow().acceptingPastEvent(), impossible, new Outcome.Done<>("")));
+    assertThat(shown.happenedError()).isEqualTo("The date it happened must be a real date");
+    assertThat(shown.happened(Optional.of(today)).day()).isEqualTo("32");
+    assertThat(shown.reportsOnly()).as("correcting it to today makes it an act again").isFalse();
+    assertThat(FormView.empty().happened(Optional.of(today)))
+        .isEqualTo(new Question.Parts("14", "1", "2026", ""));
   }
 
   private Response submit(FormFlow flow, FormData data, Outcome<String> outcome) {
