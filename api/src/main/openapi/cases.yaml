@@ -2231,6 +2231,12 @@ components:
         progress:
           allOf: [{ $ref: "#/components/schemas/Progress" }]
           description: "Omitted unless the caller reads the review in full."
+    NationalDeadline:
+      x-record: org.candour.api.cases.ReviewResponse$NationalDeadlineResponse
+      description: When the national Panel may expect the report. Present only while a late referral makes that earlier than the policy's deadline.
+      properties:
+        localDue: { description: "The policy's deadline, which still applies." }
+        countedFrom: { description: "The day the Panel was notified or, if that was not in time, the day the incident became known." }
     Progress:
       x-record: org.candour.api.cases.ProgressResponse
       description: A review's progress, as the case page shows it.

@@ -1,5 +1,6 @@
 package org.candour.api.cases;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.problem.ReasonResponse;
@@ -10,6 +11,7 @@ import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewProgress;
 
 /**
@@ -21,6 +23,8 @@ import org.candour.engine.progress.ReviewProgress;
  * @param agency the referring agency
  * @param closed what ended the review, which may simply be its last step
  * @param prohibits what is prohibited in this review for such a case
+ * @param nationalDeadline the national Panel's date, if a late referral has made it earlier than
+ *     the local one
  * @param progress its stage, outcome and clock; empty unless the caller reads it in full
  */
 public record ReviewResponse(
@@ -34,7 +38,17 @@ public record ReviewResponse(
     List<OfferResponse> next,
     Optional<ClosedResponse> closed,
     List<ReasonResponse> prohibits,
+    Optional<NationalDeadlineResponse> nationalDeadline,
     Optional<ProgressResponse> progress) {
+
+  /** The national date beside the local one. */
+  public record NationalDeadlineResponse(
+      LocalDate due, LocalDate localDue, LocalDate countedFrom, String words) {
+    static NationalDeadlineResponse of(NationalDeadline national) {
+      return new NationalDeadlineResponse(
+          national.due(), national.localDue(), national.start(), national.message());
+    }
+  }
 
   /** The step that ended a review, and its outcome. */
   public record ClosedResponse(String step, String outcome, EventTime when, RuleResponse rule) {
@@ -75,6 +89,7 @@ public record ReviewResponse(
         review.offers().stream().map(OfferResponse::of).toList(),
         review.ended().map(ClosedResponse::of),
         ReasonResponse.all(review.prohibited()),
+        view.nationalDeadline(review).map(NationalDeadlineResponse::of),
         view.reads(review.review()) && view.toDeclare().isEmpty()
             ? Optional.of(ProgressResponse.of(ReviewProgress.of(review, view.assessment().about())))
             : Optional.empty());

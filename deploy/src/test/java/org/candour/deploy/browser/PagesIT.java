@@ -270,7 +270,7 @@ class PagesIT extends BrowserTest {
       page.locator("button[value=check]").click();
       page.waitForSelector("button[value=send]");
       page.locator("button[value=send]").click();
-      page.waitForURL("**?done=referred");
+      page.waitForURL("**?done=referred*");
       assertTrue(page.content().contains("The review has started"));
       screenshot(page, "case");
     }

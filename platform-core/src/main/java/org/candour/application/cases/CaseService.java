@@ -1,13 +1,16 @@
 package org.candour.application.cases;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseSubmission.Receipt;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandContext;
@@ -17,7 +20,14 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.validation.Ruling;
 
 /** Commands and queries on a case. */
 public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {
@@ -36,6 +46,56 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         Optional.empty(),
         context -> create(context, command),
         reference -> view(user, reference));
+  }
+
+  /**
+   * Forecasts the national date of a referral, without making it. Empty also if the referral would
+   * be refused.
+   */
+  public Optional<NationalDeadline> nationalDeadline(
+      TenantUser user, ReferralCommand.Refer command, CommandOptions options) {
+    return queries.find(
+        user,
+        ReadKind.CASE,
+        request ->
+            forecast(
+                new CommandContext(request, options),
+                Ids.next(request.now()),
+                List.of(),
+                ReviewEventMapper.referralEvents(command)));
+  }
+
+  /** The same for another review in an existing case. */
+  public Optional<NationalDeadline> nationalDeadline(
+      TenantUser user, String reference, ReviewCommand.OpenReview command, CommandOptions options) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) -> {
+          CommandContext context = new CommandContext(request, options);
+          List<JournalEvent> events =
+              new ReviewEventMapper(context, opened.journal()).eventsFor(command);
+          // The forecast draws on the whole case, so it is only for those who read it all.
+          return currentView(request, opened).isLimited() || !opened.undeclared().isEmpty()
+              ? Optional.empty()
+              : forecast(context, opened.row().id(), opened.journal().entries(), events);
+        });
+  }
+
+  private static Optional<NationalDeadline> forecast(
+      CommandContext context, String id, List<JournalEntry> journal, List<JournalEvent> events) {
+    Ruling ruling =
+        Engine.validate(context.data().asCaseFile(id, journal), context.proposal(events));
+    if (!(ruling instanceof Ruling.Admitted admitted)) {
+      return Optional.empty();
+    }
+    List<JournalEntry> all = Stream.concat(journal.stream(), admitted.entries().stream()).toList();
+    Assessment after =
+        Engine.assess(context.data().asCaseFile(id, all), context.now(), context.now());
+    return after.reviews().stream()
+        .reduce((earlier, later) -> later)
+        .flatMap(review -> NationalDeadline.of(review, after));
   }
 
   private CommandRunner.Written<CaseView> create(

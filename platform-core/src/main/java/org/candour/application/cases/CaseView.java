@@ -22,8 +22,10 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -135,6 +137,14 @@ public record CaseView(
   /** Whether this person reads a review in full, with its returns, packs and deliberations. */
   public boolean reads(String review) {
     return !limited().contains(review);
+  }
+
+  /**
+   * Returns the national date of a review, if a late referral has made it earlier than the local
+   * one.
+   */
+  public Optional<NationalDeadline> nationalDeadline(ReviewStatus review) {
+    return NationalDeadline.of(review, assessment);
   }
 
   /** Whether this person reads no review in full, and so sees only their own part in the case. */

@@ -1,8 +1,14 @@
 package org.candour.web.common;
 
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.NationalDeadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,6 +170,9 @@ public enum FlashMessage {
   LEFT_AS_IS("No change was made. It has been removed from your tasks."),
   READING_CONFIRMED("The interpretation has been confirmed.");
 
+  private static final Pattern WITH_DEADLINES =
+      Pattern.compile("(referred|opened|sent_before)\\.([\\d-]{10})\\.([\\d-]{10})");
+
   private final String text;
 
   FlashMessage(String message) {
@@ -182,6 +191,32 @@ public enum FlashMessage {
 
   /** Returns the message for a code from a URL, or empty for an unknown code. */
   public static String textFor(@Nullable String code) {
+    Matcher dated = WITH_DEADLINES.matcher(code == null ? "" : code);
+    return dated.matches() ? withDeadlines(dated) : plainTextFor(code);
+  }
+
+  /** Returns the code of this message followed by the national and local due dates. */
+  public String codeWith(NationalDeadline national) {
+    return code() + "." + national.due() + "." + national.localDue();
+  }
+
+  private static String withDeadlines(Matcher code) {
+    String text = plainTextFor(code.group(1));
+    try {
+      String national = LondonTime.format(LocalDate.parse(code.group(2)));
+      String local = LondonTime.format(LocalDate.parse(code.group(3)));
+      return text
+          + " The national Panel may expect the report by "
+          + national
+          + ". Your policy’s due date is "
+          + local
+          + ".";
+    } catch (DateTimeParseException malformed) {
+      return text;
+    }
+  }
+
+  private static String plainTextFor(@Nullable String code) {
     return Arrays.stream(values())
         .filter(d -> d.code().equals(code))
         .map(d -> d.text)

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.NationalDeadline;
 
 /**
  * A possible recipient of a letter about a review.
@@ -18,9 +18,6 @@ import org.candour.engine.assessment.ReviewStatus;
  * @param name the display name
  */
 public record Addressee(LetterKind kind, ReviewStatus review, String agency, String name) {
-  private static final Pattern PANEL =
-      Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
-
   /** Returns the letter's name, which differs for each recipient. */
   public String title() {
     return switch (kind) {
@@ -69,7 +66,7 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
     return review.type().steps().stream()
         .filter(Step.Obligation.class::isInstance)
         .flatMap(step -> ((Step.Obligation) step).recipientNames().stream())
-        .filter(name -> PANEL.matcher(name).matches())
+        .filter(NationalDeadline::namesPanel)
         .findFirst();
   }
 }

@@ -74,7 +74,6 @@ public class AnotherReviewController extends AbstractController {
   @Path("{type}")
   public Response send(@PathParam("type") String type, FormData formData) {
     CaseView view = openCase();
-    Caller caller = view.caller();
     ReferralForm form = form(view, type, formData);
     FormFlow flow = flow(view, form);
     if (!form.concurrentEdits().isEmpty()) {
@@ -93,14 +92,23 @@ public class AnotherReviewController extends AbstractController {
                 form.openReviewCommand(),
                 ReferralDeduplicator.withContentKey(options, formData, scope, sentAt)),
         updated ->
-            PageResponses.redirectTo(
-                CaseHeader.url(caller, reference),
+            ReferralForm.confirmation(
+                updated,
                 ReferralDeduplicator.flashMessage(updated, type, sentAt, FlashMessage.OPENED)));
   }
 
   private FormFlow flow(CaseView view, ReferralForm form) {
     return form.flow(
-        CaseHeader.subpage(view, "Open: " + form.type().name()), url(view.caller()), List::of);
+        CaseHeader.subpage(view, "Open: " + form.type().name()),
+        url(view.caller()),
+        () ->
+            new ReferralCheckPage.Warnings(
+                List.of(),
+                caseService.nationalDeadline(
+                    user(),
+                    reference,
+                    form.openReviewCommand(),
+                    CommandOptionFields.options(form.formData()))));
   }
 
   private ReferralForm form(CaseView view, String type, FormData formData) {

@@ -1,23 +1,36 @@
 package org.candour.web.cases.referral;
 
 import java.util.List;
+import java.util.Optional;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.common.form.AnswerLine;
 
 /**
  * View model of the page on which a referral is checked before it is sent.
  *
  * @param caseTitle the case that gets another review; empty if the referral opens a new case
- * @param earlier the cases accessible to the user that seem to concern the same person
  * @param known the facts that the case already has
  */
 public record ReferralCheckPage(
     String type,
     String caseTitle,
     String action,
-    List<EarlierReferral> earlier,
+    Warnings warnings,
     List<AnswerLine> answers,
     List<AnswerLine> family,
     List<AnswerLine> known) {
+
+  /**
+   * What the user should know before they send it.
+   *
+   * @param earlier the cases accessible to the user that seem to concern the same person
+   * @param nationalDeadline present if the referral is so late that the national date is the
+   *     earlier
+   */
+  public record Warnings(
+      List<EarlierReferral> earlier, Optional<NationalDeadline> nationalDeadline) {
+    public static final Warnings NONE = new Warnings(List.of(), Optional.empty());
+  }
 
   /** An earlier referral that seems to concern the same person or family. */
   public record EarlierReferral(

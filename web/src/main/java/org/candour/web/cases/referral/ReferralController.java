@@ -34,6 +34,7 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -83,8 +84,8 @@ public class ReferralController extends AbstractController {
                     form.command(),
                     ReferralDeduplicator.withContentKey(options, formData, type, sentAt)),
             created ->
-                PageResponses.redirectTo(
-                    CaseHeader.url(caller, created.reference()),
+                ReferralForm.confirmation(
+                    created,
                     ReferralDeduplicator.flashMessage(
                         created, type, sentAt, FlashMessage.REFERRED)));
   }
@@ -95,8 +96,15 @@ public class ReferralController extends AbstractController {
         Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
             .withBreadcrumbs(Link.to("Refer a case", url(caller)));
     LocalDate today = LondonTime.dayOf(clock.instant());
-    return form.flow(layout, url(caller), () -> earlierReferrals(caller, form))
+    return form.flow(layout, url(caller), () -> warnings(form))
         .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()));
+  }
+
+  private ReferralCheckPage.Warnings warnings(ReferralForm form) {
+    return new ReferralCheckPage.Warnings(
+        earlierReferrals(form.caller(), form),
+        caseService.nationalDeadline(
+            user(), form.command(), CommandOptionFields.options(form.formData())));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.candour.web.cases.referral;
 
+import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.Caller;
@@ -25,7 +25,9 @@ import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
@@ -58,10 +60,9 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
    * Returns the flow of this submission.
    *
    * @param typesUrl the page on which the review type was chosen
-   * @param earlier finds the earlier referrals that the check page warns of
+   * @param warnings finds what the check page warns of
    */
-  FormFlow flow(
-      Page layout, String typesUrl, Supplier<List<ReferralCheckPage.EarlierReferral>> earlier) {
+  FormFlow flow(Page layout, String typesUrl, Supplier<ReferralCheckPage.Warnings> warnings) {
     return FormFlow.of(
             form -> new FormPage("cases/referral/form.vm", layout, page(typesUrl, form.errors())))
         .check(data -> errors())
@@ -70,7 +71,20 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         .preview(
             data ->
                 new FormPage(
-                    "cases/referral/check.vm", layout, checkPage(typesUrl, earlier.get())));
+                    "cases/referral/check.vm", layout, checkPage(typesUrl, warnings.get())));
+  }
+
+  /**
+   * Redirects to the case, with a banner that also gives any earlier national date of its newest
+   * review.
+   */
+  static Response confirmation(CaseView view, FlashMessage message) {
+    String url = CaseHeader.url(view.caller(), view.reference());
+    return view.assessment().reviews().stream()
+        .reduce((earlier, later) -> later)
+        .flatMap(view::nationalDeadline)
+        .map(national -> PageResponses.redirectTo(url + "?done=" + message.codeWith(national)))
+        .orElseGet(() -> PageResponses.redirectTo(url, message));
   }
 
   ReferralPage page(String typesUrl, List<FieldError> errors) {
@@ -99,12 +113,12 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         family().map(family -> family.section(aboutFamily, errors)).stream().toList());
   }
 
-  ReferralCheckPage checkPage(String typesUrl, List<ReferralCheckPage.EarlierReferral> earlier) {
+  ReferralCheckPage checkPage(String typesUrl, ReferralCheckPage.Warnings warnings) {
     return new ReferralCheckPage(
         type.name(),
         caseTitle(),
         typesUrl + Urls.of(type.id()),
-        earlier,
+        warnings,
         answers(),
         family().map(ReferralFamilyForm::summary).orElse(List.of()),
         knownLines());
@@ -389,7 +403,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   }
 
   /** Builds the command that opens the review in an existing case. */
-  CaseCommand openReviewCommand() {
+  ReviewCommand.OpenReview openReviewCommand() {
     return new ReviewCommand.OpenReview(
         type.id(), agency(), facts().values(), questionAnswers().values());
   }

@@ -1,6 +1,5 @@
 package org.candour.web.common.form;
 
-import org.candour.domain.time.OnDate;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
 
 /** The fields that any form may have besides its answers, which become its command's options. */
 public final class CommandOptionFields {

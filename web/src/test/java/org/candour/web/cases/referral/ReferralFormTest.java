@@ -54,12 +54,15 @@ class ReferralFormTest {
     formFields.putSingle("basis", "report");
     ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), new FormData(formFields));
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
-    FormFlow flow = form.flow(frame, "/p/x/refer", List::of);
+    FormFlow flow = form.flow(frame, "/p/x/refer", () -> ReferralCheckPage.Warnings.NONE);
     assertTrue(FlowErrors.of(flow, form.formData()).size() >= 2);
     String html = TestPageRenderer.submitted(flow, form.formData());
     assertTrue(html.contains("Select the agency making the referral"), html);
     FormPage checkPage =
-        new FormPage("cases/referral/check.vm", frame, form.checkPage("/p/x/refer", List.of()));
+        new FormPage(
+            "cases/referral/check.vm",
+            frame,
+            form.checkPage("/p/x/refer", ReferralCheckPage.Warnings.NONE));
     String check = TestPageRenderer.html(FormFlow.of(state -> checkPage).show(form.formData()));
     assertTrue(check.contains("name=\"basis\" value=\"report\""), check);
   }
@@ -202,7 +205,7 @@ class ReferralFormTest {
     ReferralForm form =
         domesticHomicide(
             Map.of("fact-dhr-route", "police-notice", "answer-lessons", "Share more."));
-    assertThat(form.checkPage("/refer", List.of()).toString())
+    assertThat(form.checkPage("/refer", ReferralCheckPage.Warnings.NONE).toString())
         .containsOnlyOnce("Your answer will not be saved");
   }
 }

@@ -47,7 +47,8 @@ class SavedReferralFormTest {
   private static String page(CasePageFixture scenes, FormData formData) {
     Page layout = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
     ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), formData);
-    return TestPageRenderer.html(form.flow(layout, "/p/x/refer", List::of).show(formData));
+    return TestPageRenderer.html(
+        form.flow(layout, "/p/x/refer", () -> ReferralCheckPage.Warnings.NONE).show(formData));
   }
 
   /**

@@ -1,0 +1,132 @@
+package org.candour.engine.progress;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * The day on which the national Panel may expect a report, if that is earlier than the local
+ * deadline.
+ *
+ * <p>A policy can count its working days from the referral. The Panel may count the same number
+ * from when it was notified or, if it was not notified in time, from when the incident became
+ * known. A late referral would hide the days between. This is a warning only: the policy's own
+ * deadline still applies.
+ *
+ * @param due the national date
+ * @param localDue the policy's date
+ * @param start the day from which the national date is counted, as day 0
+ */
+public record NationalDeadline(
+    LocalDate due, LocalDate localDue, int workingDays, LocalDate start, Start countedFrom) {
+
+  private static final Pattern PANEL =
+      Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
+
+  /** The event that starts the national count. */
+  public enum Start {
+    NOTIFICATION("the Panel was notified"),
+    AWARENESS("the incident became known");
+
+    private final String event;
+
+    Start(String event) {
+      this.event = event;
+    }
+  }
+
+  private record Origin(LocalDate day, Start event) {}
+
+  /** Whether a policy's words name the national Panel. Frameworks do not mark it. */
+  public static boolean namesPanel(String text) {
+    return PANEL.matcher(text).matches();
+  }
+
+  /**
+   * Returns the national date of a review; empty unless its report is still owed and that date is
+   * the earlier.
+   */
+  public static Optional<NationalDeadline> of(ReviewStatus review, Assessment assessment) {
+    return new ClockSelector(review, assessment.about())
+        .running()
+        .filter(
+            clock -> namesPanel(clock.caption()) && clock.unit() == StatutoryClock.Unit.WORKING_DAY)
+        .flatMap(
+            clock ->
+                origin(review, assessment)
+                    .filter(origin -> origin.day().isBefore(clock.start()))
+                    .map(origin -> count(clock, origin)))
+        .filter(national -> national.due().isBefore(national.localDue()));
+  }
+
+  private static NationalDeadline count(StatutoryClock clock, Origin origin) {
+    DeadlineCalculation local = clock.deadline().calculation().orElseThrow();
+    int days = ClockScale.of(local, local.day()).length();
+    WorkingCalendar national = local.calendar().withOfficeOpen();
+    LocalDate due =
+        Stream.iterate(origin.day().plusDays(1), day -> day.plusDays(1))
+            .filter(national::isWorkingDay)
+            .skip(days - 1L)
+            .findFirst()
+            .orElseThrow();
+    return new NationalDeadline(due, clock.due(), days, origin.day(), origin.event());
+  }
+
+  private static Optional<Origin> origin(ReviewStatus review, Assessment assessment) {
+    return Stream.concat(Stream.of(review), assessment.caseDuties().stream())
+        .flatMap(pathway -> pathway.steps().stream())
+        .filter(NationalDeadline::isNotification)
+        .flatMap(step -> step.due().stream())
+        .filter(due -> due.calculation().isPresent())
+        .findFirst()
+        .flatMap(due -> origin(due, review.opened().day()));
+  }
+
+  private static Optional<Origin> origin(StepDeadline notification, LocalDate referred) {
+    if (notification.state() == StepDeadline.State.MET) {
+      return notification.met().map(when -> new Origin(when.day(), Start.NOTIFICATION));
+    }
+    return notification
+        .calculation()
+        .filter(limit -> limit.day().isBefore(referred))
+        .map(limit -> new Origin(limit.anchor().day(), Start.AWARENESS));
+  }
+
+  /**
+   * A notification is a national duty to tell someone, counted from a date among the case's facts.
+   */
+  private static boolean isNotification(StepStatus status) {
+    return status.state() != StepStatus.State.NOT_ASKED
+        && status.step() instanceof Step.Obligation duty
+        && duty.recipientNames().stream()
+            .anyMatch(name -> duty.rule().national() || namesPanel(name))
+        && duty.limits().stream()
+            .flatMap(limit -> limit.shape().anchors().stream())
+            .anyMatch(DeadlineAnchor.FactDate.class::isInstance);
+  }
+
+  /** Gives both dates, and how the national one is counted. */
+  public String message() {
+    return "The national Panel may expect the report by "
+        + LondonTime.format(due)
+        + ", which is "
+        + workingDays
+        + " working days after "
+        + countedFrom.event
+        + " on "
+        + LondonTime.format(start)
+        + ". Your policy’s due date is "
+        + LondonTime.format(localDue)
+        + ".";
+  }
+}
