@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -59,7 +60,10 @@ record ContactValidator(
               .map(step -> refusal.withRule(step.rule()))
               .orElse(refusal));
     } else {
-      Contacts contacts = Contacts.of(caseFile.journal());
+      Family family =
+          Family.of(caseFile.journal(), Instant.MAX)
+              .withFacts(context.assessment().facts(), context.framework());
+      Contacts contacts = Contacts.of(caseFile.journal()).withSubject(family);
       new ContactValidator(context, caseFile, contacts, result).validate(event);
     }
   }

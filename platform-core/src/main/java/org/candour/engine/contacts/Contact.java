@@ -10,7 +10,8 @@ import org.candour.domain.form.Field;
  * A family member or practitioner whom a review may contact.
  *
  * @param description their relationship to the subject, or their role and organisation
- * @param listedAt the sequence number of the entry that put them on the list
+ * @param listedAt the sequence number of the entry that put them on the list; 0 for a subject with
+ *     whom nothing has been recorded yet
  * @param details their contact details by {@link ContactFields} id
  */
 public record Contact(
@@ -27,6 +28,14 @@ public record Contact(
 
   public boolean isPractitioner() {
     return Contacts.isPractitioner(id);
+  }
+
+  /**
+   * Whether steps are owed to them. The subject may be an infant, so none is until their contact
+   * details or a first step are recorded.
+   */
+  public boolean isIncluded() {
+    return listedAt > 0;
   }
 
   /** Whether a reason was given for having no contact with them. Erasing it changes nothing. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ContactEvent.ContactDetailsRecorded;
 import org.candour.domain.journal.ContactEvent.FamilyContactNamed;
 import org.candour.domain.journal.ContactEvent.PromiseClosed;
@@ -26,8 +27,7 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * The people whom the reviews of a case contact, and what the family has been promised.
  *
- * @param people every living relative, the subject once they have contact details, and the
- *     practitioners
+ * @param people every living relative, the subject once they are included, and the practitioners
  */
 public record Contacts(List<Contact> people, List<Promise> promises) {
   /** The most practitioners in one case. */
@@ -58,6 +58,9 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
         recorded.answers().forEach((id, value) -> own.put(id, value.open()));
         own.values()
             .removeIf(value -> value instanceof Value.NotKnown || value.displayText().isBlank());
+      } else if (event instanceof ContactEvent.ContactMade made
+          && made.member().equals(Family.SUBJECT)) {
+        listedAt.putIfAbsent(Family.SUBJECT, known.sequence());
       } else if (event instanceof PromiseMade made) {
         Value text = made.answers().getOrDefault(ContactFields.PROMISE, new Value.NotKnown());
         promises.put(
@@ -89,6 +92,32 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
             contact(id, sequence, details.getOrDefault(id, Map.of()), family)
                 .ifPresent(people::add));
     return new Contacts(people, List.copyOf(promises.values()));
+  }
+
+  /**
+   * Returns the lists with the subject under their own name, and with a living subject even if they
+   * are not yet included.
+   *
+   * @param family the family with the case's facts applied, because those hold the subject's name
+   *     and death
+   */
+  public Contacts withSubject(Family family) {
+    List<Contact> all = new ArrayList<>(people);
+    all.replaceAll(
+        person ->
+            person.id().equals(Family.SUBJECT)
+                ? new Contact(
+                    person.id(),
+                    family.subject().displayName(),
+                    person.description(),
+                    person.listedAt(),
+                    person.doNotContact(),
+                    person.details())
+                : person);
+    if (person(Family.SUBJECT).isEmpty()) {
+      contact(Family.SUBJECT, 0, Map.of(), family).ifPresent(all::add);
+    }
+    return new Contacts(all, promises);
   }
 
   private static Optional<Contact> contact(

@@ -26,7 +26,8 @@ public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
 
   /** Closing the whole step covers the people listed by then, but not anyone added later. */
   public boolean isOwed(Contact person) {
-    return !person.isLeftOut()
+    return person.isIncluded()
+        && !person.isLeftOut()
         && latest(person.id()).isEmpty()
         && entries.stream()
             .noneMatch(

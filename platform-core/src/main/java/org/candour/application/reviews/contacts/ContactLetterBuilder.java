@@ -1,17 +1,29 @@
 package org.candour.application.reviews.contacts;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Drafts a letter for its sender to edit. Anyone might open it, so it gives only the subject's
@@ -47,15 +59,25 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
         caseView.reference() + " " + letter.title() + " " + to.id(),
         Optional.of(letterhead),
         List.of(
-            to.name()
-                + to.detail(
-                        to.isPractitioner()
-                            ? ContactFields.ORGANISATION
-                            : ContactFields.POSTAL_ADDRESS)
-                    .map(address -> "\n" + address.replaceAll(",\\s*", "\n"))
-                    .orElse(""),
+            addressee()
+                + address().map(address -> "\n" + address.replaceAll(",\\s*", "\n")).orElse(""),
             LondonTime.format(view.today()) + "\nOur reference: " + caseView.reference(),
-            "Dear " + to.name() + ","));
+            "Dear " + addressee() + ","));
+  }
+
+  private Optional<FamilyMember> member() {
+    return view.caseView().family().member(to.id());
+  }
+
+  /** A name that the record lacks is a gap for the sender to fill. */
+  private String addressee() {
+    return to.isPractitioner() ? to.name() : member().flatMap(FamilyMember::name).orElse("[name]");
+  }
+
+  private Optional<String> address() {
+    return to.isPractitioner()
+        ? to.detail(ContactFields.ORGANISATION)
+        : to.detail(ContactFields.POSTAL_ADDRESS).or(() -> member().flatMap(FamilyMember::address));
   }
 
   private List<String> toFamily(ContactLetter letter) {
@@ -80,7 +102,11 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
       case DELAY ->
           List.of(
               "I am sorry to tell you that " + review + " is taking longer than we expected.",
-              "This is because [give the reason]. We now expect to finish by [date], and we will keep you updated.");
+              "This is because ["
+                  + delayReason()
+                  + "]. We now expect to finish by "
+                  + expectedFinish()
+                  + ", and we will keep you updated.");
       case REPORT ->
           List.of(
               "The report of " + review + " is ready for you to read.",
@@ -88,12 +114,61 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
               support);
       case PUBLICATION ->
           List.of(
-              "We plan to publish the findings of " + review + " on " + publicationDate() + ".",
+              "We plan to publish the findings of "
+                  + review
+                  + " on "
+                  + publicationDay().map(LondonTime::format).orElse("[date]")
+                  + ".",
               "Publication can attract interest from the media. Please tell us as soon as you can if this date is difficult for you, or if you would like support.");
     };
   }
 
-  private String publicationDate() {
+  /**
+   * Returns the deadline that a review is running to, if it has been extended and has not passed.
+   */
+  private Optional<StepDeadline> extendedDeadline() {
+    Assessment assessment = view.caseView().assessment();
+    return assessment.reviews().stream()
+        .flatMap(review -> ReviewProgress.of(review, assessment.about()).clock().stream())
+        .filter(clock -> !clock.passed())
+        .map(StatutoryClock::deadline)
+        .filter(deadline -> deadline.extendedFrom().isPresent())
+        .findFirst();
+  }
+
+  private String expectedFinish() {
+    return extendedDeadline()
+        .flatMap(StepDeadline::day)
+        .or(() -> publicationDay().filter(day -> !day.isBefore(view.today())))
+        .map(LondonTime::format)
+        .orElse("[date]");
+  }
+
+  /**
+   * The recorded reason was not written for the family, so it stays in brackets for the sender to
+   * check.
+   */
+  private String delayReason() {
+    return extendedDeadline().stream()
+        .flatMap(
+            deadline ->
+                Journal.of(view.caseView().history())
+                    .active()
+                    .map(KnownEntry::event)
+                    .filter(
+                        event ->
+                            event instanceof ProgressEvent.Extended extended
+                                && extended.review().equals(deadline.review())
+                                && deadline.day().equals(Optional.of(extended.until()))))
+        .flatMap(event -> Stream.ofNullable(event.answers().get("reason")))
+        .map(Value::open)
+        .filter(Value.Text.class::isInstance)
+        .reduce((earlier, later) -> later)
+        .map(reason -> "check that this can be shared: " + reason.displayText())
+        .orElse("give the reason");
+  }
+
+  private Optional<LocalDate> publicationDay() {
     return view.caseView().assessment().reviews().stream()
         .flatMap(review -> review.steps().stream())
         .filter(
@@ -103,9 +178,8 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
                         .filter(rules -> !rules.toEveryAgency())
                         .isPresent())
         .flatMap(step -> step.planned().stream())
-        .map(day -> LondonTime.format(day.day()))
-        .findFirst()
-        .orElse("[date]");
+        .map(EventTime::day)
+        .findFirst();
   }
 
   private static List<String> toPractitioner() {

@@ -55,7 +55,7 @@ public record ContactsView(
   /** Builds the view from the whole case, so the caller must have checked who it is for. */
   public static ContactsView of(CaseView view, CaseFile caseFile, List<Option> candidates) {
     CaseJournalIndex index = new CaseJournalIndex(view.assessment().knownAt(), caseFile);
-    Contacts contacts = Contacts.of(index.journal());
+    Contacts contacts = Contacts.of(index.journal()).withSubject(view.family());
     List<StepProgress> steps = new ArrayList<>();
     for (ReviewStatus review : view.assessment().all()) {
       ReviewJournalIndex entries =

@@ -115,7 +115,7 @@ class ContactServiceTest {
 
     assertThat(scenario.contacts().people())
         .extracting(Contact::id)
-        .containsExactly("relative-1", "practitioner-1", "practitioner-2");
+        .containsExactly("relative-1", "practitioner-1", "practitioner-2", "subject");
     assertThat(scenario.contacts().promises())
         .extracting(Promise::isOpen)
         .containsExactly(true, false);
@@ -138,6 +138,7 @@ class ContactServiceTest {
                 .orElseThrow()
                 .contacts()
                 .people())
+        .filteredOn(Contact::isIncluded)
         .extracting(Contact::name)
         .containsExactly("Ann Reed");
     assertThat(scenario.casework().lists().find(officer, scenario.reference(), 1).rows())

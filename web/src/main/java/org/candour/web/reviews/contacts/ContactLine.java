@@ -16,6 +16,19 @@ public record ContactLine(
     String name, String description, String url, String warning, String next, String nextUrl) {
 
   static ContactLine of(ContactsView view, Contact person) {
+    if (!person.isIncluded()) {
+      String url = ContactUrls.person(view, person.id());
+      return view.isEditable()
+          ? new ContactLine(
+              person.name(),
+              person.description(),
+              url,
+              warning(person),
+              "Add contact details, or say why they will not be contacted",
+              url + "/details")
+          : new ContactLine(
+              person.name(), person.description(), url, warning(person), "Not contacted", "");
+    }
     Optional<ContactsView.StepProgress> next = view.owedTo(person).stream().findFirst();
     return new ContactLine(
         person.name(),

@@ -88,7 +88,7 @@ public record ContactPage(
 
   private static Badge outstanding(Contact person, ContactsView.StepProgress step) {
     if (!step.progress().isOwed(person)) {
-      return new Badge(Badge.Look.REST, "Not needed");
+      return new Badge(Badge.Look.REST, person.isIncluded() ? "Not needed" : "Not started");
     }
     return step.status().state() == StepStatus.State.WAITS
         ? new Badge(Badge.Look.REST, "Cannot start yet")

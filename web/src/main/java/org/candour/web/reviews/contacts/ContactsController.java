@@ -190,9 +190,7 @@ public class ContactsController extends AbstractController {
   }
 
   private static FamilyContactDetailsForm detailsForm(ContactsView view, String member) {
-    Optional<Contact> unlisted =
-        ContactsPage.unlistedSubject(view).filter(subject -> subject.id().equals(member));
-    return new FamilyContactDetailsForm(view, unlisted.orElseGet(() -> listedPerson(view, member)));
+    return new FamilyContactDetailsForm(view, listedPerson(view, member));
   }
 
   private static FormFlow stepFlow(ContactLogForms forms, ReviewStepKey key) {

@@ -1,9 +1,8 @@
 package org.candour.web.reviews.contacts;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.StepItems;
@@ -15,7 +14,6 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.Family;
-import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
@@ -59,12 +57,6 @@ public record ContactsPage(
     if (view.canManage()) {
       additions.add(Link.to("Add a family member", ContactUrls.ofCase(view) + "/family/add"));
     }
-    if (view.isEditable() && unlistedSubject(view).isPresent()) {
-      additions.add(
-          Link.to(
-              "Include " + caseView.family().subject().firstName().orElse("the subject"),
-              ContactUrls.person(view, Family.SUBJECT) + "/details"));
-    }
     return new ContactsPage(
         CaseHeader.of(caseView, "/contacts"),
         summary(view),
@@ -86,16 +78,6 @@ public record ContactsPage(
             .toList());
   }
 
-  /** A living subject joins the list when they are given contact details. */
-  static Optional<Contact> unlistedSubject(ContactsView view) {
-    FamilyMember subject = view.caseView().family().subject();
-    return subject.hasDied() || view.contacts().person(Family.SUBJECT).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            new Contact(
-                Family.SUBJECT, subject.displayName(), "Subject of review", 0, false, Map.of()));
-  }
-
   /** Returns a sentence that says how much is owed. */
   public static String summary(ContactsView view) {
     long people =
@@ -111,7 +93,10 @@ public record ContactsPage(
   }
 
   private static List<ContactLine> lines(ContactsView view, StepItems.ForEach list) {
-    return view.contacts().in(list).stream().map(person -> ContactLine.of(view, person)).toList();
+    return view.contacts().in(list).stream()
+        .sorted(Comparator.comparing(person -> !person.id().equals(Family.SUBJECT)))
+        .map(person -> ContactLine.of(view, person))
+        .toList();
   }
 
   /** Names the review too if more than one has contacts. */
@@ -142,7 +127,7 @@ public record ContactsPage(
                 new Badge(
                     Badge.Look.TRACK,
                     step.progress().lastContact().isPresent() ? "In progress" : "Not started"));
-    if (step.progress().people().isEmpty()) {
+    if (step.progress().people().stream().noneMatch(Contact::isIncluded)) {
       boolean offered =
           view.isEditable()
               && view.caseView()
@@ -152,7 +137,9 @@ public record ContactsPage(
                           step.review().review(), step.status().step().id(), Offer.Act.DO));
       return new StepLine(
           name,
-          "No one has been listed yet.",
+          step.progress().people().isEmpty()
+              ? "No one has been listed yet."
+              : "No one has been included yet.",
           badge,
           offered
               ? CaseHeader.stepsUrl(ContactUrls.ofCase(view), step.review().review())
