@@ -108,7 +108,7 @@ public final class CasePageFixture {
     for (int option = 0; option < 4; option++) {
       for (boolean yes : new boolean[] {true, false}) {
         CasePageFixture scenes = new CasePageFixture(framework, type);
-        if (scenes.refer(option, yes)) {
+        if (scenes.refer(option, yes, Map.of())) {
           return Optional.of(scenes);
         }
       }
@@ -130,9 +130,19 @@ public final class CasePageFixture {
         .ifPresent(post -> appoint(new PersonId("seat-" + seat.id()), agency, new HoldsPost(post)));
   }
 
-  private boolean refer(int option, boolean yes) {
+  /** Refers the case afresh, with these facts in place of the samples. */
+  public CasePageFixture referredWith(Map<String, Value> facts) {
+    journal.clear();
+    if (!refer(0, true, facts)) {
+      throw new IllegalArgumentException(facts.toString());
+    }
+    return this;
+  }
+
+  private boolean refer(int option, boolean yes, Map<String, Value> given) {
     Map<String, Value> facts = new LinkedHashMap<>();
     framework.facts().values().forEach(f -> facts.put(f.id(), sampleValue(f, option, yes)));
+    facts.putAll(given);
     String agency = framework.agencies().keySet().iterator().next();
     Map<String, Value> answers = answers(type.referral().questions(), option, yes);
     return tryAppend(

@@ -205,6 +205,7 @@ enum Canary {
   UNIT_TASK(only(UNIT)),
   DECIDER_NOTE(only(DECIDER)),
   DECIDER_PACK_NOTE(only(DECIDER)),
+  FORM_DRAFT(only(), only(DECIDER)),
 
   // Reasons about people, access and retention
   CONFLICT_REASON(only(UNIT), only(SCRUTINEER, CONFLICTED)),

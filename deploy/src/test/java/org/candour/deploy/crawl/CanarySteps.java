@@ -442,6 +442,18 @@ final class CanarySteps {
     subject.remember("matter", reference);
   }
 
+  /** A sandbox saves no drafts, and answers 404. */
+  private void saveFormDraft() {
+    String page = subject.caseUrl().replaceFirst("^/api/partnerships", "/p") + "/notes";
+    String token = "d-" + "0".repeat(24) + ";;;" + page + ";v.";
+    String fields =
+        "&draft-state="
+            + CrawlEndpoint.encoded(token)
+            + "&text="
+            + CrawlEndpoint.encoded("A draft " + subject.text(Canary.FORM_DRAFT));
+    subject.send(DECIDER, subject.user(DECIDER).form("/kept/draft", fields));
+  }
+
   /** Stores what does not depend on the review's progress, and builds the packs. */
   void finish() {
     attachToCase(UNIT, "", Canary.CASE_FILE);
@@ -449,6 +461,7 @@ final class CanarySteps {
     subject.post(UNIT, notes, "{'note': 'note-1', 'text': '$UNIT_TASK', 'by': '%s'}", day(1));
     subject.post(DECIDER, notes, "{'note': 'note-1', 'text': '$DECIDER_NOTE'}");
     subject.post(UNIT, subject.caseUrl() + "/shared-notes", "{'text': '$SHARED_NOTE'}");
+    saveFormDraft();
     endAnAppointment();
     subject.storeEach(
         new CanaryHistory(subject)::store, new CanaryLearning(subject)::findingAndEvent);

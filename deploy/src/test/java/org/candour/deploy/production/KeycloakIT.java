@@ -30,6 +30,7 @@ import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -397,6 +398,11 @@ class KeycloakIT {
 
   @Nested
   class A_form_submitted_after_the_session_expired {
+    @BeforeEach
+    void deleteDrafts() throws SQLException {
+      service.change("delete from kept_form");
+    }
+
     private String form(Page page) {
       page.navigate(HOME + "/refer");
       page.locator(".app-rows a").first().click();
@@ -407,9 +413,9 @@ class KeycloakIT {
       return page.url();
     }
 
-    /** Omits the previews saved for the Back button, whose ids have a prefix. */
+    /** Returns the authors of drafts. */
     private List<String> savedForms() throws SQLException {
-      return service.database().query("select person from kept_form where id not like '_-%'");
+      return service.database().query("select person from kept_form where length(content) > 0");
     }
 
     @Test
@@ -421,17 +427,12 @@ class KeycloakIT {
       String agency = page.locator("#agency").inputValue();
       service.age("31");
       page.locator("button[value=check]").click();
-      page.waitForURL("**/session-ended?form=kept");
+      page.waitForURL("**/session-ended?form=draft**");
       screenshot(page, "session-ended-kept");
       AccessibilityChecker.assertNoViolations(page);
       press(page, "Sign in again");
       press(page, "Sign in");
-      page.waitForURL("**/kept?to=**");
-      screenshot(page, "kept");
-      AccessibilityChecker.assertNoViolations(page);
-      page.locator("details summary").first().click();
-      assertTrue(main(page).contains("Alex was seen “on Monday” & <nobody> answered"), main(page));
-      press(page, "Continue");
+      page.waitForURL(form);
       assertTrue(page.url().startsWith(form), page.url());
       assertEquals(TEXT, page.locator("form.app-form textarea").first().inputValue());
       assertEquals(agency, page.locator("#agency").inputValue());
@@ -442,7 +443,8 @@ class KeycloakIT {
       page.locator("button[value=check]").click();
       page.locator("h1:has-text('Check your answers')").waitFor();
       assertTrue(main(page).contains("Alex was seen “on Monday” & <nobody> answered"), main(page));
-      assertFalse(savedForms().contains(KeycloakBackedService.ANN), "it was taken up");
+      page.navigate(form);
+      press(page, "Delete draft");
     }
 
     @Test
@@ -453,16 +455,19 @@ class KeycloakIT {
       form(page);
       service.age("31");
       page.locator("button[value=check]").click();
-      page.waitForURL("**/session-ended?form=kept");
+      page.waitForURL("**/session-ended?form=draft**");
       leave(page);
       signIn(page, "ann");
       page.waitForURL("**/work");
       page.navigate("/kept");
-      page.waitForURL("**/work");
+      assertFalse(main(page).contains("Delete draft"), main(page));
       press(page, "Sign out");
       page.waitForURL("**/signed-out*");
       signIn(page, "bob");
-      page.waitForURL("**/kept?to=**");
+      page.waitForURL("**/work");
+      page.navigate("/kept");
+      screenshot(page, "kept");
+      AccessibilityChecker.assertNoViolations(page);
       press(page, "Delete draft");
       page.waitForURL("**/work");
       assertFalse(savedForms().contains(KeycloakBackedService.BOB));

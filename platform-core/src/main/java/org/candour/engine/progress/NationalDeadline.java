@@ -1,7 +1,9 @@
 package org.candour.engine.progress;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -82,12 +84,14 @@ public record NationalDeadline(
     return new NationalDeadline(due, clock.due(), days, origin.day(), origin.event());
   }
 
+  /** Prefers the notification of the Panel itself to any other that a national rule requires. */
   private static Optional<Origin> origin(ReviewStatus review, Assessment assessment) {
     return Stream.concat(Stream.of(review), assessment.caseDuties().stream())
         .flatMap(pathway -> pathway.steps().stream())
-        .filter(NationalDeadline::isNotification)
-        .flatMap(step -> step.due().stream())
-        .filter(due -> due.calculation().isPresent())
+        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+        .filter(step -> notifies(step, name -> namesPanel(name) || step.step().rule().national()))
+        .sorted(Comparator.comparing(step -> !notifies(step, NationalDeadline::namesPanel)))
+        .flatMap(step -> step.due().stream().filter(due -> countsFromFact(step.step(), due)))
         .findFirst()
         .flatMap(due -> origin(due, review.opened().day()));
   }
@@ -102,15 +106,19 @@ public record NationalDeadline(
         .map(limit -> new Origin(limit.anchor().day(), Start.AWARENESS));
   }
 
+  private static boolean notifies(StepStatus status, Predicate<String> recipient) {
+    return status.step() instanceof Step.Obligation duty
+        && duty.recipientNames().stream().anyMatch(recipient);
+  }
+
   /**
-   * A notification is a national duty to tell someone, counted from a date among the case's facts.
+   * A notification's deadline runs from a date among the case's facts: when the incident became
+   * known.
    */
-  private static boolean isNotification(StepStatus status) {
-    return status.state() != StepStatus.State.NOT_ASKED
-        && status.step() instanceof Step.Obligation duty
-        && duty.recipientNames().stream()
-            .anyMatch(name -> duty.rule().national() || namesPanel(name))
-        && duty.limits().stream()
+  private static boolean countsFromFact(Step step, StepDeadline due) {
+    return due.calculation().isPresent()
+        && step.limits().stream()
+            .filter(limit -> limit.rule().id().equals(due.rule().id()))
             .flatMap(limit -> limit.shape().anchors().stream())
             .anyMatch(DeadlineAnchor.FactDate.class::isInstance);
   }

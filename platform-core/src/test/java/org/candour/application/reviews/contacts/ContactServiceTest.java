@@ -16,6 +16,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
@@ -23,6 +24,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailItem;
 import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.document.pdf.Letterhead;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
@@ -100,6 +102,26 @@ class ContactServiceTest {
 
     assertThat(scenario.contacts().people().get(0).details().values())
         .containsOnly(new Value.Erased());
+  }
+
+  @Test
+  void a_letter_takes_the_name_and_address_from_the_family_record(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    scenario.execute(
+        new FamilyCommand.ChangeFamilyMember(
+            "relative-1", Map.of("address", new Value.Text("1 Oast Lane, Ashmere"))));
+    ContactsView view =
+        scenario.casework().contacts().view(scenario.unit(), scenario.reference()).orElseThrow();
+    Letterhead letterhead = new Letterhead("Ashmere", List.of(), Optional.empty());
+
+    assertThat(view.contacts().people())
+        .extracting(
+            person ->
+                new ContactLetterBuilder(view, person, letterhead)
+                    .build(ContactLetter.INVITATION)
+                    .addressBlock()
+                    .get(0))
+        .containsExactly("Ann Reed\n1 Oast Lane\nAshmere", "[name]");
   }
 
   @Test

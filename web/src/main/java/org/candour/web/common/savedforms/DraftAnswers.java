@@ -15,11 +15,15 @@ import org.candour.application.people.auth.SavedForm;
  */
 record DraftAnswers(FormBaseline baseline, Map<String, List<String>> fields) {
 
-  private static final Set<String> PAGE_STATE =
+  static final Set<String> PAGE_STATE =
       Set.of(
           DraftToken.FIELD,
           FormBaseline.FIELD,
           FormDrafts.SAVE_BUTTON,
+          RawPostedForm.TOKEN,
+          RawPostedForm.TITLE,
+          "sure",
+          "meant",
           "key",
           "seen",
           "shown",

@@ -83,12 +83,24 @@ record DraftForm(EditForm form, String idPrefix) {
         .collect(Collectors.joining("\n", (action.isEmpty() ? url : action) + "\n", "\n"));
   }
 
+  /** Whether any of its text areas is among these fields. */
+  boolean asksForTextIn(Map<String, List<String>> fields) {
+    return form.element().select("textarea").eachAttr("name").stream()
+        .anyMatch(fields::containsKey);
+  }
+
   boolean owns(String draftId) {
     return draftId.startsWith(idPrefix);
   }
 
+  /** Includes hidden fields, so that what they carry is not taken for something typed. */
   FormBaseline baseline() {
-    return FormBaseline.of("", form.allValues());
+    Map<String, List<String>> shown = form.allValues();
+    for (Element hidden : form.element().select("input[type=hidden]")) {
+      shown.computeIfAbsent(hidden.attr("name"), name -> new ArrayList<>()).add(hidden.val());
+    }
+    shown.keySet().removeAll(DraftAnswers.PAGE_STATE);
+    return FormBaseline.of("", shown);
   }
 
   /** Whether the template has a button of its own that saves without sending. */

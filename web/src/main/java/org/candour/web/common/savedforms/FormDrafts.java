@@ -43,7 +43,7 @@ public class FormDrafts {
       return page;
     }
     PersonId account = new PersonId(request.getUserPrincipal().getName());
-    return new DraftPage(
+    return new DraftStamper(
             url,
             requestedId(request),
             FormBodyFilter.postedForm(request).filter(form -> !done),

@@ -14,6 +14,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contact;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -141,6 +142,28 @@ class ContactPagesTest {
         .contains(
             new ContactCommand.ChangeContactDetails(
                 "relative-1", Map.of("telephone", new Value.NotKnown())));
+  }
+
+  @Test
+  void a_living_subject_is_listed_by_name_from_the_start_and_owed_steps_once_included() {
+    CasePageFixture fixture = CasePageFixture.withStep("kent", "family-told");
+    assertThat(view(fixture).contacts().people()).as("a child who died").isEmpty();
+
+    fixture.referredWith(
+        Map.of("child-name", new Value.Text("Evie Reed"), "died", new Value.YesNo(false)));
+    ContactsView listed = view(fixture);
+    assertThat(render("contacts/contacts.vm", listed, ContactsPage.of(listed, List.of())))
+        .contains("Evie Reed", "people/subject/details");
+    assertThat(listed.steps()).allMatch(step -> step.progress().outstanding().isEmpty());
+
+    fixture.reported(
+        new ContactEvent.ContactMade(
+            "review-1", "family-told", "subject", Map.of("outcome", new Value.Choice("declined"))));
+    assertThat(
+            view(fixture).steps().stream()
+                .flatMap(step -> step.progress().outstanding().stream())
+                .map(Contact::name))
+        .containsOnly("Evie Reed");
   }
 
   @Test

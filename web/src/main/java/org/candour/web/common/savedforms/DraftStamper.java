@@ -22,7 +22,7 @@ import org.candour.web.common.rendering.TemplateRenderer;
  * @param requested the id of the saved form that the URL asks for, or an empty string
  * @param posted the form that this page responds to, if it did not succeed
  */
-record DraftPage(
+record DraftStamper(
     String url,
     String requested,
     Optional<RawPostedForm> posted,
@@ -53,7 +53,11 @@ record DraftPage(
       String before = result.concat(page.substring(copied, form.form().start()));
       String html = page.substring(form.form().start(), form.form().end());
       List<SavedForm> own = saved.stream().filter(draft -> form.owns(draft.id())).toList();
-      result = append(before, form, html, own, notices);
+      Optional<DraftToken> continued = continuedBy(form, forms);
+      result =
+          continued.isPresent()
+              ? before + withControls(form, html, continued.get())
+              : append(before, form, html, own, notices);
       copied = form.form().end();
     }
     saved.stream()
@@ -69,6 +73,30 @@ record DraftPage(
                 Map.of("notices", notices, "csrf", csrf, "page", Page.plain(""))));
   }
 
+  /**
+   * Returns the posted token if this form shows the same answers again, even with other hidden
+   * fields.
+   */
+  private Optional<DraftToken> continuedBy(DraftForm form, List<DraftForm> all) {
+    Map<String, List<String>> sent = posted.map(RawPostedForm::fields).orElse(Map.of());
+    return DraftToken.in(sent)
+        .filter(
+            token ->
+                all.stream()
+                    .filter(each -> each.owns(token.window().id()))
+                    .findFirst()
+                    .or(
+                        () ->
+                            all.stream()
+                                .filter(each -> postsHere(each) && each.asksForTextIn(sent))
+                                .findFirst())
+                    .equals(Optional.of(form)));
+  }
+
+  private boolean postsHere(DraftForm form) {
+    return form.form().postsTo(url.replaceFirst("\\?.*", ""));
+  }
+
   private boolean asksForDraft() {
     return Purpose.of(requested) == Purpose.DRAFT;
   }
@@ -78,12 +106,8 @@ record DraftPage(
    */
   private String append(
       String before, DraftForm form, String html, List<SavedForm> own, List<DraftNotice> notices) {
-    Optional<DraftToken> sent = posted.flatMap(raw -> DraftToken.in(raw.fields()));
-    if (sent.isPresent() && form.owns(sent.get().window().id())) {
-      return before + withControls(form, html, sent.get());
-    }
     Window fresh = new Window(newId(form), "", "");
-    if (posted.isPresent() && form.form().postsTo(url.replaceFirst("\\?.*", ""))) {
+    if (posted.isPresent() && postsHere(form)) {
       // It may be showing what was just typed, which must not be taken for the record.
       return before + withControls(form, html, new DraftToken(fresh, url, FormBaseline.UNKNOWN));
     }
