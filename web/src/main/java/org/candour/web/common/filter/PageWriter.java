@@ -18,7 +18,9 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.people.auth.SessionLimits;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.CsrfField;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
@@ -26,6 +28,7 @@ import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.EditFormStamper;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.savedforms.FormDrafts;
 import org.candour.web.common.savedforms.FormInputRestorer;
 import org.candour.web.common.savedforms.SavedForms;
 import org.candour.web.people.sandbox.note.SandboxBanner;
@@ -43,6 +46,7 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
   @Inject SessionLimits limits;
   @Inject PageClock clock;
   @Inject FormInputRestorer restorer;
+  @Inject FormDrafts drafts;
   @Inject Models models;
 
   @Context
@@ -68,13 +72,16 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
     Map<String, Object> model = new HashMap<>(models.asMap());
     model.put("csrf", new CsrfField(mvc.getCsrf().getName(), mvc.getCsrf().getToken()));
     model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
+    model.put("currentDate", Optional.of(LondonTime.dayOf(clock.instant())));
     model.put("sandbox", SandboxBanner.of(request));
     FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
     model.put("postedTo", SavedForms.urlOf(request));
     boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
-    String page =
-        restorer.refill(
-            EditFormStamper.stamp(templates.render(view.getView(), model), done, request), request);
+    String page = EditFormStamper.stamp(templates.render(view.getView(), model), done, request);
+    if (model.containsKey("form") && model.get("page") instanceof Page layout && !layout.closed()) {
+      page = drafts.addTo(page, done, request);
+    }
+    page = restorer.refill(page, request);
     page =
         restorer.addBackUrl(
             page, done, request, cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie));
