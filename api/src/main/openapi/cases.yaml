@@ -745,6 +745,58 @@ paths:
           content:
             "*/*":
               schema: { type: string, format: binary }
+  /partnerships/{partnership}/cases/{reference}/returns:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listReturns
+      tags: [cases]
+      summary: List the status of each agency's return
+      description: An agency that reads no review in full gets only its own.
+      responses:
+        "200":
+          description: The returns.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseReturns" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/changes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+      - { name: agency, in: path, required: true, description: The id of the agency that is asked., schema: { type: string } }
+    post:
+      operationId: changeReturn
+      tags: [cases]
+      summary: Change or close the request to one agency, or restrict its return
+      description: |
+        The agency can `ask-for-more-time`, `propose-colleague` and `restrict`. The business unit can `restrict` and do
+        the rest. Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReturnChange" }
+            examples:
+              close:
+                summary: Stop waiting for a return
+                value: { do: close, reason: The surgery has closed and its records are with the integrated care board. }
+      responses:
+        "200":
+          description: The return as it is now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ChangedReturn" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1043,6 +1095,134 @@ paths:
 
 components:
   schemas:
+    ReturnChange:
+      oneOf:
+        - $ref: "#/components/schemas/AskForMoreTime"
+        - $ref: "#/components/schemas/ProposeColleague"
+        - $ref: "#/components/schemas/AgreeReturnProposal"
+        - $ref: "#/components/schemas/DeclineReturnProposal"
+        - $ref: "#/components/schemas/ChangeReturnDueDate"
+        - $ref: "#/components/schemas/ChangeReturnContact"
+        - $ref: "#/components/schemas/RecordNilReturn"
+        - $ref: "#/components/schemas/CloseReturn"
+        - $ref: "#/components/schemas/RestrictReturn"
+      discriminator:
+        propertyName: do
+        mapping:
+          ask-for-more-time: "#/components/schemas/AskForMoreTime"
+          propose-colleague: "#/components/schemas/ProposeColleague"
+          agree: "#/components/schemas/AgreeReturnProposal"
+          decline: "#/components/schemas/DeclineReturnProposal"
+          change-due-date: "#/components/schemas/ChangeReturnDueDate"
+          change-contact: "#/components/schemas/ChangeReturnContact"
+          record-nil-return: "#/components/schemas/RecordNilReturn"
+          close: "#/components/schemas/CloseReturn"
+          restrict: "#/components/schemas/RestrictReturn"
+    AskForMoreTime:
+      type: object
+      description: The agency asks for a later due date.
+      required: [do, until, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [ask-for-more-time] }
+        until: { $ref: "#/components/schemas/GivenDay" }
+        reason: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    ProposeColleague:
+      type: object
+      description: The agency proposes another contact, who need not have an account.
+      required: [do, contact]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [propose-colleague] }
+        contact: { $ref: "#/components/schemas/NewContact" }
+        reason: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    AgreeReturnProposal:
+      type: object
+      description: Agrees to a proposal and carries it out. `until` gives a date other than the one asked for.
+      required: [do, place]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [agree] }
+        place: { type: integer, format: int64, description: The proposal's sequence number. }
+        until: { $ref: "#/components/schemas/GivenDay" }
+        reason: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    DeclineReturnProposal:
+      type: object
+      description: Declines a proposal.
+      required: [do, place, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [decline] }
+        place: { type: integer, format: int64, description: The proposal's sequence number. }
+        reason: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    ChangeReturnDueDate:
+      type: object
+      description: Gives the agency its own due date.
+      required: [do, until, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [change-due-date] }
+        until: { $ref: "#/components/schemas/GivenDay" }
+        reason: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    ChangeReturnContact:
+      type: object
+      description: Names either a known `person` or a new `contact`, and sends them the request.
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [change-contact] }
+        person: { type: string, maxLength: 80 }
+        contact: { $ref: "#/components/schemas/NewContact" }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    RecordNilReturn:
+      type: object
+      description: Records a nil return that was given by telephone.
+      required: [do, answer, givenBy]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [record-nil-return] }
+        answer: { type: string, maxLength: 200 }
+        givenBy: { type: string, maxLength: 200 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    CloseReturn:
+      type: object
+      description: Stops waiting for the return. Withdraw the entry to reopen it.
+      required: [do, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [close] }
+        reason: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    RestrictReturn:
+      type: object
+      description: Sets which answers and files are restricted, in place of any that were.
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [restrict] }
+        questions: { type: array, maxItems: 100, items: { type: string, maxLength: 200 } }
+        files: { type: array, items: { type: object, required: [place], additionalProperties: false, properties: { place: { type: integer, format: int64 } } } }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    CaseReturns:
+      x-record: org.candour.api.cases.returns.CaseReturnsResponse
+    AgencyReturnStatus:
+      x-record: org.candour.api.cases.returns.AgencyReturnResponse
+      properties:
+        status: { description: "`not-received` is past its due date or the decision, and still outstanding. `closed` never came and is no longer waited for." }
+        proposals: { description: The agency's requests that wait for the business unit. }
+        restrictedQuestions: { description: The questions whose answers must not be quoted or shared. }
+        restrictedFiles: { description: The sequence numbers of the entries that attached restricted files. }
+    ReturnProposal:
+      x-record: org.candour.api.cases.returns.AgencyReturnResponse$ProposalResponse
+    ChangedReturn:
+      x-record: org.candour.api.cases.returns.ReturnChangeResponse
+    NamedReturnContact:
+      x-record: org.candour.api.cases.returns.ReturnChangeResponse$NamedContactResponse
     ReturnRequest:
       oneOf:
         - $ref: "#/components/schemas/RequestReturns"
@@ -1098,6 +1278,8 @@ components:
               telephone: { type: string, maxLength: 200 }
         message: { type: string, maxLength: 20000, description: Shown with the return form and never emailed. }
         dueBy: { $ref: "#/components/schemas/GivenDay" }
+        periodFrom: { $ref: "#/components/schemas/GivenDay" }
+        periodTo: { $ref: "#/components/schemas/GivenDay" }
         deadlines:
           type: array
           description: Different due dates for individual agencies. They need `why`.

@@ -595,6 +595,12 @@ components:
             - review-opened
             - agencies-named
             - agencies-asked
+            - return-closed
+            - more-time-asked
+            - colleague-proposed
+            - return-proposal-answered
+            - return-restricted
+            - invitee-joined
             - notice-sent
             - recommended
             - action-agreed

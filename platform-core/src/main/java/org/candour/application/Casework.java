@@ -22,6 +22,7 @@ import org.candour.application.cases.matters.MatterService;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.cases.overview.CaseOverviewService;
+import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.cdi.SingletonBean;
@@ -240,6 +241,12 @@ public class Casework {
   @Produces
   public ReturnRequestService returnRequests() {
     return new ReturnRequestService(runner, queries);
+  }
+
+  /** Returns the service for changes to one agency's request. */
+  @Produces
+  public ReturnChangeService returnChanges() {
+    return new ReturnChangeService(runner, queries);
   }
 
   /** Returns the service for the actions that follow reviews. */

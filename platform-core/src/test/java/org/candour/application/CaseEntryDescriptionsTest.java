@@ -50,6 +50,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
@@ -198,6 +199,12 @@ class CaseEntryDescriptionsTest {
       104 Participant added
       105 Survey sent to the managers who had not answered
       106 Possible personal details confirmed for sharing
+      107 Request closed: return not received | Northshire Police.
+      108 More time requested | Northshire Police asked for until 2 April 2026.
+      109 Colleague proposed as contact | Northshire Police.
+      110 Agency’s request agreed | Northshire Police asked in entry 4.
+      111 Restrictions on a return set | Northshire Police: 1 answer and 1 file restricted.
+      112 Invited contact for Northshire Police joined: Mo Field
       """;
 
   private static List<JournalEvent> events() {
@@ -357,7 +364,14 @@ class CaseEntryDescriptionsTest {
         new LearningEvent.CourseFindingsLinked("r1", List.of("f1")),
         new LearningEvent.ParticipantAdded("r1", Map.of()),
         new LearningEvent.SurveySent("r1", SurveyAudience.MANAGERS),
-        new DisclosureEvent.MatchesConfirmed(List.of(1L), List.of(), Map.of()));
+        new DisclosureEvent.MatchesConfirmed(List.of(1L), List.of(), Map.of()),
+        new ReturnEvent.ReturnClosed("r1", "returns", "police", Map.of()),
+        new ReturnEvent.MoreTimeAsked(
+            "r1", "returns", "police", LocalDate.of(2026, 4, 2), Map.of()),
+        new ReturnEvent.ColleagueProposed("r1", "returns", "police", Map.of()),
+        new ReturnEvent.ReturnProposalAnswered("r1", "returns", "police", 4, true, Map.of()),
+        new ReturnEvent.ReturnRestricted("r1", "returns", "police", Set.of("fact"), Set.of(4L)),
+        new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO));
   }
 
   private static Sitting sitting() {

@@ -35,6 +35,7 @@ class RetentionCoverageTest {
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
+      ReturnClosed MoreTimeAsked ColleagueProposed ReturnProposalAnswered
       ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
       AuditConcernUpdated
@@ -65,7 +66,7 @@ class RetentionCoverageTest {
       addressedBy attended finding findings themes
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
-      populationHash promise reading recommendation reference release restore review reviews role
+      populationHash promise questions reading recommendation reference release restore review reviews role
       rule seat section server step subject supersededBy text to type""";
 
   /**

@@ -20,7 +20,8 @@ public class DeclarationResource extends AbstractResource {
   @GET
   public DeclarationResponse show() {
     return declarationService
-        .names(user(), reference)
+        .briefing(user(), reference)
+        .map(DeclarationService.Briefing::names)
         .map(DeclarationResponse::new)
         .orElseThrow(ProblemException::notFound);
   }

@@ -45,7 +45,8 @@ class WaysOutTest {
             "PartnershipJournal",
             "ServiceEntries");
     assertThat(callers(ServiceEntries.class, "append"))
-        .containsExactlyInAnyOrder("JournalCopies", "ReferredTextService", "RestoreEntryWriter");
+        .containsExactlyInAnyOrder(
+            "InviteeHandover", "JournalCopies", "ReferredTextService", "RestoreEntryWriter");
   }
 
   /** The business handler only takes a meeting down. */

@@ -214,15 +214,19 @@ public record BrowserUser(Page page, String partnership) {
       page.locator("input[name='agencies'][value='" + agency + "']").check(FORCED);
     }
     press("Request returns");
-    assertShows("Agency returns: ");
+    assertShows("Returns requested from ");
   }
 
   /** Answers for the user's own agency on a step that each involved agency must answer. */
   public void answersForAgency(String aCase, String step, String option) {
     choose(aCase, step, "return");
-    Locator nilReturn = page.locator("button[name='nil'][value='" + option + "']");
+    Locator nilReturn = page.locator("button[name='nil'][data-options~='" + option + "']");
     if (nilReturn.count() > 0) {
       nilReturn.click();
+      page.getByText("Yes, send a nil return").waitFor();
+      if (page.locator("[name='option'][type=radio]").count() > 0) {
+        answer("option", option);
+      }
       press("Yes, send a nil return");
     } else {
       if (page.locator("[name='option'][type=radio]").count() > 0) {

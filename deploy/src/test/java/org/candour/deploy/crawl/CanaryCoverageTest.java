@@ -89,6 +89,11 @@ class CanaryCoverageTest {
           Map.entry(Canary.OTHER_REVIEW_NARRATIVE, "OpenReview"),
           Map.entry(Canary.SET_ASIDE_REASON, "SetAside CaseSetAside"),
           Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies RequestReturns AgenciesAsked"),
+          Map.entry(
+              Canary.RETURN_PROPOSAL,
+              "ProposeColleague ColleagueProposed AskForMoreTime MoreTimeAsked AnswerReturnProposal"
+                  + " ReturnProposalAnswered CloseReturn ReturnClosed ChangeReturnDueDate"
+                  + " RecordNilReturn RestrictReturn ReturnRestricted"),
           Map.entry(Canary.RETURN, "SendReturn StepDone"),
           Map.entry(Canary.RETURN_FILE, "AttachFile FileAttached"),
           Map.entry(Canary.RETURN_CORRECTION, "Correct Corrected"),

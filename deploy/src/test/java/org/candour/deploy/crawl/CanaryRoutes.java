@@ -177,6 +177,7 @@ final class CanaryRoutes {
           path.contains("/contacts/")
               ? List.of("invitation")
               : List.of("national", "agency", "referrer");
+      case "proposal" -> List.of("more-time", "colleague");
       case "promise" -> List.of("promise-1");
       case "part" -> subject.ids("item");
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");
@@ -223,6 +224,8 @@ final class CanaryRoutes {
       return subject.ids("return entry");
     } else if (path.contains("/history/{place}")) {
       return subject.ids("entry");
+    } else if (path.contains("/{agency}/proposals/")) {
+      return subject.ids("proposal entry");
     } else if (path.contains("/samples/")) {
       return subject.ids("sample");
     } else if (path.contains("/arrivals/")) {

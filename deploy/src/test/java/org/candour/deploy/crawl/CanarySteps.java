@@ -135,6 +135,13 @@ final class CanarySteps {
     }
     correctAndErase(place, field);
     saveDraft(field);
+    subject.post(
+        DRAFTER,
+        returnUrl(DRAFTER) + "/changes",
+        "{'do': 'propose-colleague', 'reason': '$RETURN_PROPOSAL',"
+            + " 'contact': {'name': 'Sam Reed', 'address': 'sam.reed@example.org'}}");
+    subject.remember(
+        "proposal entry", subject.entryWith(Canary.RETURN_PROPOSAL).path("place").asText());
   }
 
   /** An erasure also removes private notes and packs, so it comes before them. */

@@ -310,6 +310,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("show", "");
     all.put("case", file.path("reference").asText());
     all.put("letter", "referrer");
+    all.putIfAbsent("proposal", "colleague");
     all.put("getContactLetter:letter", "invitation");
     all.put("{member}/letters:letter", "invitation");
     all.put("quote", "100");

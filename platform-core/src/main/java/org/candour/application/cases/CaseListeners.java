@@ -7,6 +7,7 @@ import org.candour.application.messaging.mail.AssignmentNotifier;
 import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.ReportNotifier;
+import org.candour.application.messaging.mail.ReturnNotifier;
 import org.candour.application.messaging.webhooks.WebhookEnqueuer;
 import org.candour.engine.assessment.CaseFile;
 
@@ -24,6 +25,9 @@ final class CaseListeners {
           new ReportTaskProjector(),
           new CommentTaskProjector(),
           CaseListeners::enqueueMail,
+          (context, update) ->
+              ReturnNotifier.enqueue(
+                  context, update.caseId(), update.appended(), update.journal(), update.after()),
           (context, update) ->
               new LearningNotifier(MailEnqueuer.of(context.request()))
                   .enqueue(update.caseId(), update.appended(), update.journal()),

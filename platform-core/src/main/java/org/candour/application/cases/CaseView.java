@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
@@ -140,6 +142,31 @@ public record CaseView(
   /** Whether this person reads no review in full, and so sees only their own part in the case. */
   public boolean isLimited() {
     return !reads(ReviewType.OF_CASE);
+  }
+
+  /**
+   * Returns the case without what agencies have restricted, for anything that quotes or exports it.
+   */
+  public CaseView withoutRestricted() {
+    RestrictedContent restricted = RestrictedContent.in(history);
+    Set<Long> redacted = new HashSet<>(redacted());
+    redacted.addAll(restricted.sequences());
+    return new CaseView(
+        caller,
+        id,
+        reference,
+        title,
+        framework,
+        frameworks,
+        assessment,
+        restricted.removeFrom(history),
+        meetings,
+        names,
+        papers,
+        family,
+        new Restrictions(unseen(), withheld(), redacted, toDeclare(), limited()),
+        permissions,
+        tag);
   }
 
   /** Returns the date the case was erased at the end of its retention period, if it was. */

@@ -102,7 +102,14 @@ public record PartnershipJournal(
             .append(Ids.ofPartnership(partnership), entries, journal.head(), framework);
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    return projected(journal, new PartnershipData.StoredJournal(all, head));
+    PartnershipData.StoredJournal after =
+        projected(journal, new PartnershipData.StoredJournal(all, head));
+    for (JournalEntry entry : entries) {
+      if (entry.event() instanceof InvitationAccepted accepted) {
+        new InviteeHandover(partnership, tx, data, now).complete(accepted, after.entries());
+      }
+    }
+    return after;
   }
 
   /**

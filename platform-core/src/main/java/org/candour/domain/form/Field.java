@@ -333,4 +333,22 @@ public record Field(
                     .stream())
         .collect(Collectors.joining("; ", "", "."));
   }
+
+  /** Returns a copy with another label. */
+  public Field withLabel(String other) {
+    return new Field(
+        id,
+        other,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        allowsFuture,
+        maxRows,
+        notBefore,
+        factRules);
+  }
 }

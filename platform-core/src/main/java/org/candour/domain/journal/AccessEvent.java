@@ -124,4 +124,8 @@ public sealed interface AccessEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
   }
+
+  /** An agency's contact, who was named while still invited, accepted and became this person. */
+  @Stored("invitee-joined")
+  record InviteeJoined(String agency, PersonId invitee, PersonId person) implements AccessEvent {}
 }

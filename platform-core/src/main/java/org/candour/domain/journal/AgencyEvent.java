@@ -36,6 +36,14 @@ public sealed interface AgencyEvent extends JournalEvent {
     /** The answer key for the message. */
     public static final String WORDS = "words";
 
+    /** The answer keys for the first and last days that the return is to cover. */
+    public static final String PERIOD_FROM = "request-period-from";
+
+    public static final String PERIOD_TO = "request-period-to";
+
+    /** The answers that make up the request, as opposed to the reason for a deadline. */
+    public static final Set<String> REQUEST = Set.of(WORDS, PERIOD_FROM, PERIOD_TO);
+
     public AgenciesAsked {
       agencies = Set.copyOf(agencies);
       answers = Map.copyOf(answers);

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** A person's id, as known to the sign-in. It identifies them but implies no permissions. */
 @Stored
 public record PersonId(String value) {
+  /** Contains a space, which no account id can. */
+  private static final String PROVISIONAL = "invited ";
+
   /** The maximum length of an id, in characters. */
   public static final int LONGEST = 80;
 
@@ -28,5 +31,15 @@ public record PersonId(String value) {
   @Override
   public String toString() {
     return value;
+  }
+
+  /** Returns the id that an invited person has until they accept. */
+  public static PersonId provisional(String invitation) {
+    return new PersonId(PROVISIONAL + invitation);
+  }
+
+  /** Returns whether an id is an invitee's rather than an account's. */
+  public static boolean isProvisional(PersonId person) {
+    return person.value().startsWith(PROVISIONAL);
   }
 }

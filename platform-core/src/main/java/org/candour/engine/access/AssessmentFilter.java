@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -174,6 +175,9 @@ record AssessmentFilter(
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {
+    if (whole.owedAfterDecision() && shown.state() == State.OPEN) {
+      return shown.asOwedAfterDecision();
+    }
     return whole.overtaken() && shown.state() == State.NOT_ASKED
         ? shown.asOvertaken(NOT_NEEDED)
         : shown;
@@ -211,8 +215,10 @@ record AssessmentFilter(
         step.due().stream()
             .filter(due -> extendsIt || due.agency().filter(reader::represents).isPresent())
             .toList();
+    Set<String> closed =
+        step.closed().stream().filter(reader::represents).collect(Collectors.toSet());
     boolean answered =
-        !answers.isEmpty()
+        !(answers.isEmpty() && closed.isEmpty())
             && (step.overtaken()
                 ? deadlines.isEmpty()
                 : deadlines.stream().noneMatch(StepDeadline::isOpen));
@@ -224,7 +230,8 @@ record AssessmentFilter(
     return StepStatus.withoutDetails(step.step(), state, reasons(state))
         .with(new StepStatus.Schedule(deadlines, step.planned()))
         .with(Result.timeOnly(met))
-        .answeredBy(answers);
+        .answeredBy(answers)
+        .closedFor(closed);
   }
 
   private static List<Reason> reasons(State state) {

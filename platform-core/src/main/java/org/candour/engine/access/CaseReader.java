@@ -12,6 +12,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewDocument;
@@ -190,6 +191,7 @@ final class CaseReader {
   private boolean owesReturn(ReviewStatus review, StepStatus step) {
     return step.state() == StepStatus.State.OPEN
         && agencies(review).askedFor(step).stream()
+            .filter(agency -> !step.closed().contains(agency))
             .anyMatch(agency -> represents(agency) && !step.byAgency().containsKey(agency));
   }
 
@@ -198,6 +200,34 @@ final class CaseReader {
         .review(task.review())
         .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))
         .isPresent();
+  }
+
+  boolean readsRestricted(ReturnEvent.ReturnRestricted restriction) {
+    return audits
+        || represents(restriction.agency())
+        || decidesOn(new ReviewStepKey(restriction.review(), restriction.step()));
+  }
+
+  /** Whether they take a decision that a step's returns are for. The reviewer never does. */
+  private boolean decidesOn(ReviewStepKey returns) {
+    return !isReviewer(returns.review())
+        && assessment
+            .review(returns.review())
+            .filter(
+                review ->
+                    decisionsFor(review.type(), returns.step())
+                        .anyMatch(decision -> holds(decision.owner(), review)))
+            .isPresent();
+  }
+
+  /** The decisions from the request up to the one that the returns are needed until. */
+  private static Stream<Step> decisionsFor(ReviewType type, String returns) {
+    Optional<String> last = type.step(returns).flatMap(step -> step.guard().neededUntil());
+    return type.steps().stream()
+        .filter(step -> step instanceof Step.Decision && !type.precedes(step.id(), returns))
+        .filter(
+            step ->
+                last.map(id -> id.equals(step.id()) || type.precedes(step.id(), id)).orElse(true));
   }
 
   /** Whether their body considers the signed-off report at this step. */

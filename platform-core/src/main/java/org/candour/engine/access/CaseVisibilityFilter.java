@@ -21,6 +21,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.HiddenStep;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.CaseAssessor;
@@ -34,7 +35,8 @@ import org.candour.engine.validation.Journal;
  *
  * <p>Four filters apply in turn: outstanding declarations hide everything; {@link BlindSteps} hides
  * the other side of a blind pair; {@link EntryFilter} and {@link AssessmentFilter} apply least
- * disclosure; and {@link AnswerRedactor} applies the framework's own limits on papers.
+ * disclosure; and {@link AnswerRedactor} applies the framework's own limits on papers, and {@link
+ * RestrictedContent} those of the agencies.
  *
  * @param now the case at present: a person's current roles also govern a view of the past
  * @param profile the person's profile at that time, if it has already been computed
@@ -86,8 +88,13 @@ public record CaseVisibilityFilter(
     AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
     EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
     Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
-    Journal visible = redactor.redact(entries.visible(), restricted);
+    RestrictedContent byAgencies =
+        RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
+    Journal visible = byAgencies.removeFrom(redactor.redact(entries.visible(), restricted));
     Set<Long> redacted = union(restricted, entries.redactedSequences());
+    byAgencies.sequences().stream()
+        .filter(sequence -> visible.find(sequence).isPresent())
+        .forEach(redacted::add);
     Assessment narrowed =
         new AssessmentFilter(caseFile, reader, visible, redactor.shared())
             .apply(
@@ -132,19 +139,28 @@ public record CaseVisibilityFilter(
   }
 
   /**
-   * The names of the subject and their family, without which a full reader cannot tell whether they
-   * have a conflict of interest. They are the only personal data shown before the declarations.
+   * The names of the subject and their family, without which a full reader or an agency that is
+   * asked for a return cannot tell whether they have a conflict of interest. They are the only
+   * personal data shown before the declarations.
    */
   public List<String> namesForDeclaration() {
-    if (!reads(ReviewType.OF_CASE)) {
+    CaseReader reader = reader();
+    if (!reader.reads(ReviewType.OF_CASE) && !reader.isAskedForReturn()) {
       return List.of();
     }
     return Stream.concat(
             CaseSubject.of(now.facts()).names().stream(),
-            Family.of(caseFile.journal(), now.knownAt()).relatives().stream()
-                .flatMap(relative -> relative.name().stream()))
+            family(reader, now).relatives().stream().flatMap(relative -> relative.name().stream()))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Whether the person only supplies information: they are asked for a return, and read no review.
+   */
+  public boolean onlySuppliesInformation() {
+    CaseReader reader = reader();
+    return !reader.reads(ReviewType.OF_CASE) && reader.isAskedForReturn();
   }
 
   /** Whether the person may see and record contact with the family and practitioners. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.journal.ActionEvent;
@@ -30,6 +31,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
@@ -359,6 +361,12 @@ final class EntryFilter {
     if (event instanceof AgenciesAsked asked) {
       return asked.agencies();
     }
+    if (event instanceof ReturnEvent change) {
+      return Set.of(change.agency());
+    }
+    if (event instanceof AccessEvent.InviteeJoined joined) {
+      return Set.of(joined.agency());
+    }
     return Set.of(
         event instanceof TakesPart part ? part.agency() : ((TakesPartNoLonger) event).agency());
   }
@@ -376,7 +384,7 @@ final class EntryFilter {
     if (event instanceof AgenciesAsked asked) {
       // The message is part of the request; the reason for a different deadline is not.
       Map<String, Value> message = new HashMap<>(asked.answers());
-      message.keySet().retainAll(Set.of(AgenciesAsked.WORDS));
+      message.keySet().retainAll(AgenciesAsked.REQUEST);
       return new AgenciesAsked(
           asked.review(),
           asked.step(),

@@ -70,6 +70,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -98,6 +99,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(AccessEvent.ConflictDeclared.class, CONFLICT_MANAGERS, CONFINED, ORIGINAL);
     row(AccessEvent.ConflictEnded.class, CONFLICT_MANAGERS, CONFINED, ORIGINAL);
     row(AccessEvent.DeclarationsMade.class, REVIEW, NO_TEXT, ORIGINAL);
+    row(AccessEvent.InviteeJoined.class, AGENCY, NO_TEXT, ORIGINAL);
     row(AccessEvent.TakesPart.class, AGENCY, NO_TEXT, ORIGINAL);
     row(AccessEvent.TakesPartNoLonger.class, AGENCY, NO_TEXT, ORIGINAL);
     row(ActionPlanEvent.ActionAgreed.class, ACTION, SHARED, MAY_QUOTE);
@@ -237,6 +239,11 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(RetentionEvent.HoldLifted.class, RETENTION_MANAGERS, CONFINED, ORIGINAL);
     row(RetentionEvent.HoldPlaced.class, RETENTION_MANAGERS, CONFINED, ORIGINAL);
     row(RetentionEvent.RetentionEnded.class, CASE_STATUS, NO_TEXT, ORIGINAL);
+    row(ReturnEvent.ColleagueProposed.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
+    row(ReturnEvent.MoreTimeAsked.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
+    row(ReturnEvent.ReturnClosed.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
+    row(ReturnEvent.ReturnProposalAnswered.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
+    row(ReturnEvent.ReturnRestricted.class, AGENCY, NO_TEXT, ORIGINAL);
     row(ReviewEvent.CaseOpened.class, REVIEW, NO_TEXT, ORIGINAL);
     row(ReviewEvent.CaseSetAside.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.FactsRecorded.class, REFERRAL, CONFINED, ORIGINAL);

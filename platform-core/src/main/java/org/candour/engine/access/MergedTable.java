@@ -13,6 +13,7 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.validation.KnownEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,12 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
     public Line {
       cells = List.copyOf(cells);
     }
+
+    private Line restricted() {
+      List<String> marked = new ArrayList<>(cells);
+      marked.set(cells.size() - 1, (cells.get(cells.size() - 1) + RestrictedContent.LABEL).strip());
+      return new Line(agency, when, marked);
+    }
   }
 
   /** Builds the table of a single chronology. */
@@ -56,7 +63,11 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
             .toList());
   }
 
-  static MergedTable of(Paper.Merge merge, Optional<Field> asked, List<KnownEntry> from) {
+  static MergedTable of(
+      Paper.Merge merge,
+      Optional<Field> asked,
+      List<KnownEntry> from,
+      RestrictedContent restricted) {
     List<GroupSubfield> parts = asked.map(Field::parts).orElse(List.of());
     List<Line> lines = new ArrayList<>();
     int empty = 0;
@@ -64,7 +75,10 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
       Value value = known.event().answers().getOrDefault(merge.question(), new Value.NotKnown());
       if (value.open() instanceof Value.Rows rows) {
         Optional<String> agency = PaperSource.agencyOf(known.event());
-        rows.rows().forEach(row -> lines.add(line(merge, parts, agency, row)));
+        boolean marked = restricted.covers(known.sequence(), merge.question());
+        rows.rows().stream()
+            .map(row -> line(merge, parts, agency, row))
+            .forEach(line -> lines.add(marked ? line.restricted() : line));
       } else if (known.event().answers().containsKey(merge.question())) {
         empty++;
       }

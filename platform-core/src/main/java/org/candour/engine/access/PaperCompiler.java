@@ -10,9 +10,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -47,7 +47,13 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
   public Optional<MergedTable> merged() {
     return paper
         .merges()
-        .map(merge -> MergedTable.of(merge, paper.mergedField(review.type()), entries()));
+        .map(
+            merge ->
+                MergedTable.of(
+                    merge,
+                    paper.mergedField(review.type()),
+                    entries(),
+                    RestrictedContent.in(journal)));
   }
 
   private PaperSource sources(KnownEntry known) {
@@ -59,7 +65,7 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
         PaperSource.agencyOf(known.event()),
         known.happened(),
         PaperSource.outcome(known.event(), review.type().step(step)),
-        lines(step, known.event()));
+        lines(step, known));
   }
 
   /** A question shown in the merged table is not repeated under each entry. */
@@ -67,11 +73,13 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
     return paper.merges().filter(merge -> merge.question().equals(question)).isPresent();
   }
 
-  private List<PaperSource.Line> lines(String step, JournalEvent event) {
-    Map<String, Value> answers = event.answers();
+  private List<PaperSource.Line> lines(String step, KnownEntry known) {
+    Map<String, Value> answers = known.event().answers();
+    RestrictedContent restricted = RestrictedContent.in(journal);
     return Paper.questions(step, review.type()).stream()
         .map(PathwayQuestion::field)
         .filter(field -> answers.containsKey(field.id()) && !isMerged(field.id()))
+        .map(field -> restricted.labelled(known.sequence(), field))
         .map(field -> line(field, answers.getOrDefault(field.id(), new Value.NotKnown())))
         .toList();
   }

@@ -2,10 +2,11 @@ package org.candour.engine.assessment;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.body.Register;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Option;
@@ -42,7 +43,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
   /** Returns whether any asked agency has yet to answer. */
   boolean owed(Step.Obligation step) {
     return step.owner() instanceof Owner.ByAgency each
-        && !answers(step).keySet().containsAll(asked(step, each));
+        && !settled(step).containsAll(asked(step, each));
   }
 
   /** Returns whether any agency is asked. */
@@ -70,17 +71,27 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
 
   /** Adds each agency's answer so far to the status. */
   StepStatus answered(Step.Obligation step, StepStatus open) {
-    return step.owner() instanceof Owner.ByAgency ? open.answeredBy(answers(step)) : open;
+    return step.owner() instanceof Owner.ByAgency
+        ? open.answeredBy(answers(step)).closedFor(review.closedReturns(step.id()).keySet())
+        : open;
   }
 
   private Optional<StepStatus> all(Step.Obligation step, Set<String> asked) {
-    Map<String, String> answers = answers(step);
-    if (asked.isEmpty() || !answers.keySet().containsAll(asked)) {
+    if (asked.isEmpty() || !settled(step).containsAll(asked)) {
       return Optional.empty();
     }
-    return Optional.of(
-        StepStatus.met(step, latest(step, asked), "done", "All returns received")
-            .answeredBy(answers));
+    String label =
+        answers(step).keySet().containsAll(asked)
+            ? "All returns received"
+            : "Closed with returns not received";
+    return Optional.of(answered(step, StepStatus.met(step, latest(step, asked), "done", label)));
+  }
+
+  /** Returns the agencies that have answered, or whose return is closed. */
+  private Set<String> settled(Step.Obligation step) {
+    Set<String> agencies = new HashSet<>(answers(step).keySet());
+    agencies.addAll(review.closedReturns(step.id()).keySet());
+    return agencies;
   }
 
   private Map<String, String> answers(Step.Obligation step) {
@@ -95,14 +106,15 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
 
   /** Answers may be entered in any order, so use the one that occurred last. */
   private KnownEntry latest(Step.Obligation step, Set<String> asked) {
-    List<KnownEntry> answers =
+    Stream<KnownEntry> answers =
         review.of(step.id()).stream()
             .filter(
                 k ->
                     k.event() instanceof StepDone stepDone
-                        && stepDone.agency().filter(asked::contains).isPresent())
-            .toList();
-    return answers.stream().max(Comparator.comparing(k -> k.happened().start())).orElseThrow();
+                        && stepDone.agency().filter(asked::contains).isPresent());
+    return Stream.concat(answers, review.closedReturns(step.id()).values().stream())
+        .max(Comparator.comparing(k -> k.happened().start()))
+        .orElseThrow();
   }
 
   private static String label(Step.Obligation step, Optional<String> answer) {

@@ -26,6 +26,7 @@ import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.EndorsementOutcome;
@@ -296,6 +297,19 @@ public final class ReviewJournalIndex {
   /** Returns a step's entries, in order. */
   public List<KnownEntry> of(String step) {
     return byStep.getOrDefault(step, List.of());
+  }
+
+  /** Returns the entry that closed each return, by agency. One that has arrived is not closed. */
+  Map<String, KnownEntry> closedReturns(String step) {
+    Map<String, KnownEntry> closed = new HashMap<>();
+    for (KnownEntry known : of(step)) {
+      if (known.event() instanceof ReturnEvent.ReturnClosed closure) {
+        closed.put(closure.agency(), known);
+      } else if (known.event() instanceof StepDone done) {
+        done.agency().ifPresent(closed::remove);
+      }
+    }
+    return closed;
   }
 
   /** Returns a step's latest entry of one type. */

@@ -191,6 +191,22 @@ public record StepDeadline(
         Optional.empty());
   }
 
+  /** Returns it as missed if it had passed when its return was closed, and otherwise empty. */
+  Optional<StepDeadline> missedBy(EventTime closed) {
+    return dueBefore
+        .filter(end -> !target() && !closed.start().isBefore(end))
+        .map(
+            end ->
+                new StepDeadline(
+                    requirement,
+                    party,
+                    basis.withoutClocks(),
+                    dueBefore,
+                    message,
+                    State.MISSED,
+                    Optional.empty()));
+  }
+
   /** Returns a copy that is due earlier than calculated, because another step waits for it. */
   StepDeadline cappedAt(Instant end, String waiting, Instant now) {
     State capped = state;

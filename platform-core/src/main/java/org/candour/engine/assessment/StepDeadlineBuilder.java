@@ -69,6 +69,17 @@ record StepDeadlineBuilder(
         StepDeadline due = due(status, limit, calculated, own.or(() -> later), owedBy);
         all.addAll(expandRecurrence(limit, status, due));
       }
+      for (String agency : new TreeSet<>(status.closed())) {
+        OwedBy owedBy = new OwedBy(AGENCY + agency, name(agency));
+        Optional<ExtensionCalculator.ExtendedDate> own =
+            individualDeadline(status.step(), limit, owedBy);
+        Optional.ofNullable(review.closedReturns(status.step().id()).get(agency))
+            .flatMap(
+                closure ->
+                    due(status, limit, calculated, own.or(() -> later), owedBy)
+                        .missedBy(closure.happened()))
+            .ifPresent(all::add);
+      }
     }
     leadTimes.of(status.step().id(), about).forEach(opening -> all.add(opened(status, opening)));
     escalationDeadlines.of(status).ifPresent(all::add);
@@ -159,6 +170,7 @@ record StepDeadlineBuilder(
             ? new AskedAgencies(review, framework.register()).of(status.step(), each)
             : new TreeSet<>();
     open.removeAll(status.byAgency().keySet());
+    open.removeAll(status.closed());
     if (open.isEmpty()) {
       return List.of(new OwedBy(owner.code(), owner.name()));
     }

@@ -13,6 +13,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.OutcomeEffect;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -88,7 +89,56 @@ public final class StepReader {
   public List<StepStatus> all() {
     List<StepStatus> states =
         withRecurrencesEnded(type.steps().stream().map(s -> of(s.id())).toList());
-    return states.stream().map(s -> s.withDeadlines(dueOf(s)).plannedFor(planned(s))).toList();
+    return states.stream()
+        .map(this::keepingOwedReturns)
+        .map(s -> s.withDeadlines(dueOf(s)).plannedFor(planned(s)))
+        .toList();
+  }
+
+  /**
+   * Keeps a step open while a requested return has neither arrived nor been closed, even after the
+   * decision or the end of the review. Other steps are read as if it were no longer needed, so it
+   * holds nothing up.
+   */
+  private StepStatus keepingOwedReturns(StepStatus status) {
+    if (status.state() != State.NOT_ASKED
+        || type.isMatter()
+        || !(status.step() instanceof Step.Obligation duty)
+        || !type.asksForReturn(duty)
+        || duty.recurrence().isPresent()
+        || !duties.owed(duty)) {
+      return status;
+    }
+    boolean requested =
+        overtakingDecision(duty)
+            .map(StepStatus::step)
+            .or(() -> closed.map(ReviewEnding::by))
+            .filter(ending -> !type.precedes(ending.id(), duty.id()) && wasRequested(duty))
+            .isPresent();
+    StepStatus underlying = requested ? whileOpen(duty) : status;
+    return underlying.state() == State.OPEN ? underlying.asOwedAfterDecision() : status;
+  }
+
+  /**
+   * Whether the request went out: its own step was done or, without one, no earlier step lapsed.
+   */
+  private boolean wasRequested(Step returns) {
+    List<Step> requests =
+        type.steps().stream()
+            .filter(
+                step ->
+                    step instanceof Step.Obligation duty
+                        && duty.requests().equals(Optional.of(returns.id())))
+            .toList();
+    if (!requests.isEmpty()) {
+      return requests.stream().anyMatch(request -> of(request.id()).state() == State.MET);
+    }
+    return type.steps().stream()
+        .filter(
+            step ->
+                !(step.owner() instanceof Owner.ByAgency) && type.precedes(step.id(), returns.id()))
+        .map(step -> of(step.id()))
+        .noneMatch(earlier -> earlier.state() == State.NOT_ASKED && !earlier.waitsFor().isEmpty());
   }
 
   /**

@@ -22,8 +22,8 @@ public record StepStatus(
    * Whether a step can be done.
    *
    * @param waitsFor the reasons why it cannot start yet; empty unless it is waiting
-   * @param overtaken whether a decision closed it as no longer needed; its state is then {@code
-   *     NOT_ASKED}, but it may still be recorded
+   * @param overtaken whether a decision was made without it. Its state is then {@code NOT_ASKED},
+   *     though it may still be recorded, or {@code OPEN} if agencies still owe returns
    */
   public record Readiness(State state, List<Reason> waitsFor, boolean overtaken) {
     public Readiness {
@@ -64,18 +64,21 @@ public record StepStatus(
    *
    * @param byAgency each agency's answer if agencies answer individually, as an empty string if
    *     withheld; a missing agency still owes one
+   * @param closed the agencies that have not answered and are no longer waited for
    * @param escalation the level that a disagreement has reached or was settled at; empty if there
    *     is none
    */
   public record Responses(
       Map<String, String> byAgency,
+      Set<String> closed,
       Optional<EscalationPosition> escalation,
       EndorsementHistory history) {
     static final Responses NONE =
-        new Responses(Map.of(), Optional.empty(), EndorsementHistory.none());
+        new Responses(Map.of(), Set.of(), Optional.empty(), EndorsementHistory.none());
 
     public Responses {
       byAgency = Map.copyOf(byAgency);
+      closed = Set.copyOf(closed);
     }
   }
 
@@ -87,8 +90,14 @@ public record StepStatus(
     return readiness.waitsFor();
   }
 
+  /** Returns whether a decision closed it as no longer needed. */
   public boolean overtaken() {
-    return readiness.overtaken();
+    return readiness.overtaken() && state() == State.NOT_ASKED;
+  }
+
+  /** Returns whether returns are still owed although the review has gone on without them. */
+  public boolean owedAfterDecision() {
+    return readiness.overtaken() && state() == State.OPEN;
   }
 
   public List<StepDeadline> due() {
@@ -119,6 +128,10 @@ public record StepStatus(
     return responses.byAgency();
   }
 
+  public Set<String> closed() {
+    return responses.closed();
+  }
+
   public Optional<EscalationPosition> escalation() {
     return responses.escalation();
   }
@@ -146,6 +159,16 @@ public record StepStatus(
   /** Returns a copy that is closed as no longer needed, keeping its deadlines and answers. */
   public StepStatus asOvertaken(Reason reason) {
     return with(new Readiness(State.NOT_ASKED, List.of(reason), true));
+  }
+
+  /** Returns a copy that stays open, but that no other step waits for. */
+  public StepStatus asOwedAfterDecision() {
+    return with(new Readiness(State.OPEN, List.of(), true));
+  }
+
+  /** Returns a copy in which these agencies are no longer waited for. */
+  public StepStatus closedFor(Set<String> agencies) {
+    return with(new Responses(byAgency(), agencies, escalation(), history()));
   }
 
   /** Creates the status of a step that has not been done. */
@@ -184,7 +207,7 @@ public record StepStatus(
   }
 
   private StepStatus withHistory(EndorsementHistory history) {
-    return with(new Responses(byAgency(), escalation(), history));
+    return with(new Responses(byAgency(), closed(), escalation(), history));
   }
 
   StepStatus answering(int sentBack) {
@@ -234,7 +257,7 @@ public record StepStatus(
   }
 
   StepStatus withEscalation(Optional<EscalationPosition> escalationPosition) {
-    return with(new Responses(byAgency(), escalationPosition, history()));
+    return with(new Responses(byAgency(), closed(), escalationPosition, history()));
   }
 
   /** Returns a copy with further reasons to wait. */
@@ -244,7 +267,8 @@ public record StepStatus(
     }
     List<Reason> all = new ArrayList<>(waitsFor());
     all.addAll(more);
-    return with(new Readiness(state() == State.OPEN ? State.WAITS : state(), all, overtaken()));
+    return with(
+        new Readiness(state() == State.OPEN ? State.WAITS : state(), all, readiness.overtaken()));
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
@@ -260,11 +284,11 @@ public record StepStatus(
   }
 
   StepStatus withState(State other) {
-    return with(new Readiness(other, waitsFor(), overtaken()));
+    return with(new Readiness(other, waitsFor(), readiness.overtaken()));
   }
 
   public StepStatus answeredBy(Map<String, String> agencies) {
-    return with(new Responses(agencies, escalation(), history()));
+    return with(new Responses(agencies, closed(), escalation(), history()));
   }
 
   /**
@@ -296,7 +320,16 @@ public record StepStatus(
   /** Returns the ids of the agencies that are asked or have answered. */
   public Set<String> agencies() {
     Set<String> agencies = new TreeSet<>(byAgency().keySet());
+    agencies.addAll(closed());
     due().stream().flatMap(deadline -> deadline.agency().stream()).forEach(agencies::add);
+    return agencies;
+  }
+
+  /** Returns the ids of the agencies that have neither answered nor had their return closed. */
+  public Set<String> awaited() {
+    Set<String> agencies = agencies();
+    agencies.removeAll(byAgency().keySet());
+    agencies.removeAll(closed());
     return agencies;
   }
 

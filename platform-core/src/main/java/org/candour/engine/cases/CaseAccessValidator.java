@@ -60,6 +60,8 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       checkPreconditions(answerAgreed);
     } else if (event instanceof TakesPart takesPart) {
       participationValidator().validateJoin(takesPart);
+    } else if (event instanceof AccessEvent.InviteeJoined) {
+      result.addViolation(Reason.authority("This is recorded when the invitation is accepted."));
     } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
       participationValidator().validateLeave(takesPartNoLonger);
     } else {

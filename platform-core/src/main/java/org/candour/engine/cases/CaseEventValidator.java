@@ -33,6 +33,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
@@ -110,6 +111,8 @@ public final class CaseEventValidator {
       ReviewEventValidator.validate(reviewEvent, context, result);
     } else if (event instanceof AgencyEvent agencyEvent) {
       AgencyEventValidator.validate(agencyEvent, context, result);
+    } else if (event instanceof ReturnEvent returnEvent) {
+      new ReturnEventValidator(context, result).validate(returnEvent);
     } else if (event instanceof ProgressEvent progressEvent) {
       ProgressEventValidator.validate(progressEvent, context, caseFile, result);
     } else if (event instanceof DecisionEvent decisionEvent) {

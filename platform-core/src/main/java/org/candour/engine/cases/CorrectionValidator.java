@@ -22,6 +22,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -148,6 +149,12 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("place", "Contact details cannot be corrected in the history.")
               .withRemedy("Change them on the family contact page instead."));
+      return;
+    }
+    if (event instanceof ReturnEvent && !corrected.field().equals(Corrected.WITHDRAWN)) {
+      result.addViolation(
+          Reason.integrity("field", "This entry cannot be changed in the history.")
+              .withRemedy("Withdraw it and record it again."));
       return;
     }
     if (event instanceof ContactEvent && !corrected.field().equals(Corrected.WITHDRAWN)) {

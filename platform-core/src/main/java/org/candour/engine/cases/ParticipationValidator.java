@@ -31,7 +31,9 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
           Reason.integrity("agency", name(takesPart.agency()) + " is not involved in this case.")
               .withRemedy("Add the agency to the review first."));
     }
-    if (!context.authority().represents(takesPart.person(), takesPart.agency())) {
+    boolean invitedContact = takesPart.contact() && PersonId.isProvisional(takesPart.person());
+    if (!invitedContact
+        && !context.authority().represents(takesPart.person(), takesPart.agency())) {
       result.addViolation(
           Reason.integrity(
                   "person", "That person has no role with " + name(takesPart.agency()) + ".")

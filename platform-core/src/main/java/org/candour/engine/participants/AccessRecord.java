@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AccessEvent.AccessAsked;
 import org.candour.domain.journal.AccessEvent.AccessEnded;
 import org.candour.domain.journal.AccessEvent.AccessGiven;
@@ -122,6 +123,10 @@ public record AccessRecord(
       parts.put(
           takesPart.agency(),
           representativesOf(takesPart.agency()).with(takesPart.person(), takesPart.contact()));
+    } else if (event instanceof AccessEvent.InviteeJoined joined) {
+      parts.put(
+          joined.agency(),
+          representativesOf(joined.agency()).without(joined.invitee()).with(joined.person(), true));
     } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
       parts.put(
           takesPartNoLonger.agency(),

@@ -58,6 +58,15 @@ public record AgencyRequestValidator(
     if (agenciesAsked.by().isPresent()) {
       validateDeadline(agenciesAsked, status);
     }
+    ReturnPeriod period = ReturnPeriod.in(agenciesAsked.answers());
+    if (period
+        .from()
+        .filter(from -> from.isAfter(period.to().orElse(proposal.happened().day())))
+        .isPresent()) {
+      result.addViolation(
+          Reason.input(
+              AgenciesAsked.PERIOD_FROM, "The period to cover must start before it ends."));
+    }
   }
 
   private String names(Set<String> agencies) {

@@ -29,17 +29,14 @@ public record InvitedPerson(
   /** How long an invitation link is valid. */
   public static final Duration LINK = Duration.ofDays(7);
 
-  /** Contains a space, which no account id can. */
-  private static final String ID_PREFIX = "invited ";
-
   /** Returns the provisional person id for this invitation id. */
   public static PersonId provisionalId(String id) {
-    return new PersonId(ID_PREFIX + id);
+    return PersonId.provisional(id);
   }
 
   /** Returns whether this is an invitee's provisional id rather than an account. */
   public static boolean isProvisional(PersonId person) {
-    return person.value().startsWith(ID_PREFIX);
+    return PersonId.isProvisional(person);
   }
 
   /** Returns whether the invitation is still pending. */

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.DocumentVersion;
@@ -147,8 +148,11 @@ public record ReleasableFiles(
         attached.stream()
             .flatMap(known -> known.event().attachedFile().flatMap(AttachedFile::replaces).stream())
             .collect(Collectors.toSet());
+    Set<Long> restricted =
+        RestrictedContent.in(entries.stream().map(KnownEntry::entry).toList()).sequences();
     return attached.stream()
         .filter(known -> !replaced.contains(known.sequence()))
+        .filter(known -> !restricted.contains(known.sequence()))
         .filter(known -> !hashOf(known).isEmpty() && !hashes.contains(hashOf(known)))
         .map(known -> new Releasable(known.sequence(), "Document", Optional.empty()));
   }

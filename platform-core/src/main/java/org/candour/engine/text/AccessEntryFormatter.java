@@ -13,6 +13,7 @@ import org.candour.domain.journal.AccessEvent.DeclarationsMade;
 import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.people.InvitedPerson;
 
 /** Describes entries about access to a case. */
 record AccessEntryFormatter(CaseNames names) {
@@ -22,7 +23,16 @@ record AccessEntryFormatter(CaseNames names) {
           (takesPart.contact() ? "Contact for " : "Representative of ")
               + FrameworkNames.agency(names.framework(), takesPart.agency())
               + ": "
-              + names.person(takesPart.person()));
+              + (InvitedPerson.isProvisional(takesPart.person())
+                  ? "a person who has been invited"
+                  : names.person(takesPart.person())));
+    }
+    if (event instanceof AccessEvent.InviteeJoined joined) {
+      return EntryText.of(
+          "Invited contact for "
+              + FrameworkNames.agency(names.framework(), joined.agency())
+              + " joined: "
+              + names.person(joined.person()));
     }
     if (event instanceof TakesPartNoLonger takesPartNoLonger) {
       return EntryText.of(

@@ -19,12 +19,14 @@ import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
@@ -151,6 +153,11 @@ public record CaseEntryFormatter(
         .sorted()
         .map(CaseEntryFormatter::builtInField)
         .forEach(fields::add);
+    if (entry.event() instanceof ProgressEvent.StepDone
+        || entry.event() instanceof CorrectionEvent.Corrected) {
+      RestrictedContent restricted = RestrictedContent.in(history);
+      fields.replaceAll(field -> restricted.labelled(entry.sequence(), field));
+    }
     return fields;
   }
 

@@ -19,6 +19,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -30,6 +31,9 @@ final class CaseEventFormatter {
   static EntryText text(JournalEvent event, CaseNames names) {
     if (event instanceof ReviewEvent reviewEvent) {
       return new ReviewEntryFormatter(names).text(reviewEvent);
+    }
+    if (event instanceof ReturnEvent returnEvent) {
+      return new ReturnEntryFormatter(names).text(returnEvent);
     }
     if (event instanceof AgencyEvent agencyEvent) {
       return new AgencyEntryFormatter(names).text(agencyEvent);

@@ -21,6 +21,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
@@ -48,6 +49,12 @@ public final class FrameworkNames {
   static String builtInLabel(String id) {
     return switch (id) {
       case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
+      case AgencyEvent.AgenciesAsked.PERIOD_FROM -> "Start of the period to cover";
+      case AgencyEvent.AgenciesAsked.PERIOD_TO -> "End of the period to cover";
+      case ReturnEvent.REASON -> "Reason";
+      case ReturnEvent.ColleagueProposed.COLLEAGUE -> "Colleague’s name";
+      case ReturnEvent.ColleagueProposed.EMAIL -> "Colleague’s email address";
+      case ReturnEvent.ColleagueProposed.TELEPHONE -> "Colleague’s telephone number";
       case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
       case ActionPlanEvent.Recommended.HOW -> "How practice should change";
       case ActionPlanEvent.ActionAgreed.TYPE -> "Type of action";

@@ -97,7 +97,11 @@ final class ExpectationComparison {
         .metLate()
         .ifPresent(rules -> compareSet(List.of("met late"), "Met late", rules, dues.metLate()));
     compareTexts("tests", "Test ", then.progress().tests(), steps::test);
-    compareTexts("steps", "Step ", then.progress().steps(), steps::state);
+    compareTexts(
+        "steps",
+        "Step ",
+        then.progress().steps(),
+        step -> steps.state(step, then.progress().steps().getOrDefault(step, "")));
     compareSets("options", "Options of ", then.progress().options(), steps::options);
     compareSets("seats", "Seats of ", then.people().seats(), steps::seats);
     compareTexts("settles", "Settles ", then.people().settles(), steps::resolver);

@@ -16,7 +16,6 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.progress.StatutoryClock;
@@ -161,6 +160,8 @@ class ReviewProgressTest {
   void without_a_review_later_stages_are_not_needed_and_no_clock_runs() {
     CaseDriver c = decided(FRAMEWORK, "2026-03-16", "none");
     c.by("manager").does(c.done("report"));
+    assertThat(stages(c)).contains("Returns IN_PROGRESS");
+    c.reporting("2026-03-16").does(c.returned("returns", "force", "nil"));
 
     assertThat(stages(c))
         .containsExactly(
@@ -171,25 +172,11 @@ class ReviewProgressTest {
   }
 
   @Test
-  void a_decision_closes_the_tasks_that_it_overtakes() {
-    CaseDriver c = decided(FRAMEWORK, "2026-03-04", "review");
-
-    assertThat(c.step("returns").overtaken()).isTrue();
-    assertThat(c.step("returns").agencies()).containsExactly("council", "force");
-    assertThat(c.step("returns").due())
-        .extracting(StepDeadline::state)
-        .containsExactly(StepDeadline.State.NO_LONGER_ASKED);
-    assertThat(PendingTask.in(c.assessment()))
-        .extracting(PendingTask::step)
-        .doesNotContain("returns");
-  }
-
-  @Test
-  void a_return_that_was_overdue_stays_missed_and_can_still_be_sent() {
+  void a_return_that_was_overdue_stays_overdue_and_can_still_be_sent() {
     CaseDriver c = decided(FRAMEWORK, "2026-03-16", "review");
     assertThat(c.step("returns").due())
         .extracting(StepDeadline::state)
-        .containsExactly(StepDeadline.State.MISSED);
+        .containsExactly(StepDeadline.State.OVERDUE);
 
     c.by("manager").reporting("2026-03-16").does(c.returned("returns", "force", "return"));
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.common.Badge;
@@ -26,9 +27,7 @@ public record AgencyAnswers(String title, String href, List<Row> rows) {
 
   /** Returns the names of the agencies that have not answered. */
   static Stream<String> waiting(StepStatus status, Framework framework) {
-    return status.agencies().stream()
-        .filter(agency -> !status.byAgency().containsKey(agency))
-        .map(agency -> FrameworkNames.agency(framework, agency));
+    return status.awaited().stream().map(agency -> FrameworkNames.agency(framework, agency));
   }
 
   private static List<Row> rows(StepStatus status, Framework framework) {
@@ -40,7 +39,7 @@ public record AgencyAnswers(String title, String href, List<Row> rows) {
     String answer = status.byAgency().get(agency);
     if (answer == null) {
       return new Row(
-          name, new Badge(Badge.Look.REST, status.overtaken() ? "Not received" : "Outstanding"));
+          name, new Badge(Badge.Look.REST, AgencyReturn.statusOf(status, agency).label()));
     }
     return new Row(name, new Badge(Badge.Look.DONE, label(status.step(), answer)));
   }

@@ -29,6 +29,7 @@ import org.candour.web.common.Urls;
  * @param message the business unit's covering message; may be empty
  * @param started whether a draft has been saved
  * @param nilReturn the URL that asks them to confirm a nil return; empty if the step has none
+ * @param options what they can ask of the business unit
  */
 public record AgencyRequestCard(
     String agency,
@@ -41,7 +42,8 @@ public record AgencyRequestCard(
     String readers,
     String href,
     boolean started,
-    String nilReturn) {
+    String nilReturn,
+    RequestOptions options) {
 
   /** Returns the returns that the caller's agencies owe now. */
   public static List<ReturnLocator> outstanding(CaseView view) {
@@ -95,7 +97,7 @@ public record AgencyRequestCard(
                         : CaseDates.full(day, today))
             .orElse(""),
         overdue,
-        needed(request),
+        (needed(request) + " " + request.period().instruction()).strip(),
         request.text().orElse(""),
         Sentence.capitalise(Sentence.and(request.readers())),
         href,
@@ -104,7 +106,8 @@ public record AgencyRequestCard(
             .filter(answer -> !duty.agreedFirst() && duty.needsNoDetails(answer.id()))
             .findFirst()
             .map(answer -> href + "?nil=" + Urls.encode(answer.id()))
-            .orElse(""));
+            .orElse(""),
+        RequestOptions.of(request));
   }
 
   private static String deadline(Instant dueBefore, LocalDate today) {

@@ -151,6 +151,12 @@ public enum FlashMessage {
   ASKED_TO_AGREE(
       "Your manager has been asked to approve the return. It will be sent when they do."),
   HANDED_BACK("The return has been sent back to its author for changes."),
+  RETURN_DUE_DATE("The due date has been changed. The agency will see it on its request."),
+  RETURN_CLOSED("The request has been closed. The return is recorded as not received."),
+  RETURN_RESTRICTED("The restrictions have been saved."),
+  NIL_RETURN_RECORDED("The nil return has been recorded."),
+  PROPOSAL_SENT("Your request has been passed to the business unit. Its answer will appear here."),
+  PROPOSAL_DECLINED("You have declined the request. The agency can read your reason."),
   RETURN_TAKEN_BACK("Your return has been withdrawn. You can change it and send it again."),
   NOTICE("The notice is being sent. The task is complete once everyone has been notified."),
   REMINDED("Reminders are queued for the action owners who have an email address."),

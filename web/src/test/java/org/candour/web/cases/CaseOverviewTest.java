@@ -49,7 +49,7 @@ class CaseOverviewTest {
     Map<String, Respondents> respondents =
         Map.of(
             view.framework().agencies().keySet().iterator().next(),
-            new Respondents(List.of(contact), List.of(), Optional.empty()));
+            new Respondents(List.of(contact), List.of(), Optional.empty(), List.of()));
     return new ReturnsPageBuilder(
         view, view.caller().inBusinessUnit() ? respondents : Map.of(), Map.of(), true);
   }
@@ -134,7 +134,8 @@ class CaseOverviewTest {
             new Caller(unit.user(), "Member", List.of(), Set.of(), false, false, unit.framework()));
 
     assertThat(page(view, null).returns().get(0).rows())
-        .allSatisfy(row -> assertThat(row.chase() + row.addContactUrl()).isEmpty());
+        .allSatisfy(
+            row -> assertThat(row.actions().chase() + row.actions().addContact()).isEmpty());
     assertThat(ManageCasePage.of(view).options())
         .extracting(ManageCasePage.Option::href)
         .noneMatch(href -> href.endsWith("/erasure") || href.endsWith("/set-aside"));

@@ -9,6 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -25,7 +26,9 @@ import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.engine.participants.ReturnPeriod;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint by which the business unit requests and chases the returns of one step. */
@@ -78,6 +81,10 @@ public class ReturnRequestsResource extends AbstractResource {
             .review(review)
             .flatMap(found -> view.frameworks().version(found.version()))
             .orElse(view.framework());
+    Map<String, Value> answers =
+        new HashMap<>(FrameworkAnswerParsers.questions(version).parseAll(json, "answers"));
+    answers.putAll(
+        new ReturnPeriod(json.optionalDay("periodFrom"), json.optionalDay("periodTo")).answers());
     return new ReturnRequestCommand.RequestReturns(
         review,
         step,
@@ -92,7 +99,7 @@ public class ReturnRequestsResource extends AbstractResource {
         json.optionalNarrative("message"),
         json.optionalDay("dueBy"),
         byAgency(json, "deadlines", each -> each.day("until")),
-        FrameworkAnswerParsers.questions(version).parseAll(json, "answers"),
+        answers,
         mailServer);
   }
 

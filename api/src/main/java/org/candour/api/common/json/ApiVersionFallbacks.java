@@ -37,6 +37,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -94,6 +95,24 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
                   AgencyEvent.AgenciesAsked.class, fallbackTo(AgencyEvent.AgenciesNamed.class)),
+              Map.entry(
+                  AccessEvent.InviteeJoined.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ReturnEvent.ReturnClosed.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ReturnEvent.MoreTimeAsked.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ReturnEvent.ColleagueProposed.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ReturnEvent.ReturnProposalAnswered.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ReturnEvent.ReturnRestricted.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(
                   ProgressEvent.NoticeSent.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(FileEvent.FileAttached.class, fallbackTo(ReviewEvent.FactsRecorded.class)),

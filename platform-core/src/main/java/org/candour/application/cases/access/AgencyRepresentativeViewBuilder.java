@@ -12,6 +12,7 @@ import org.candour.application.cases.access.AccessView.Representative;
 import org.candour.application.cases.access.AccessView.StandsIn;
 import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.PersonRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -21,6 +22,7 @@ import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.AccessRecord.Representatives;
 import org.candour.engine.participants.AgencyStandIns;
+import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
 
@@ -154,7 +156,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
                 name(person),
                 CapacityFormatter.of(person, request.data(), request.caller().framework(), day),
                 part.contact().equals(Optional.of(person)),
-                !people.contains(person),
+                !people.contains(person) && !InvitedPerson.isProvisional(person),
                 request.caller().inBusinessUnit()
                     ? request.data().telephone(person)
                     : Optional.empty(),
@@ -169,6 +171,12 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
   }
 
   private String name(PersonId person) {
+    if (InvitedPerson.isProvisional(person)) {
+      return Optional.ofNullable(request.data().contacts().people().get(person))
+              .map(PersonRow::name)
+              .orElse("A colleague")
+          + " (invited)";
+    }
     return PersonNames.nameOf(request.data().names(), person);
   }
 }

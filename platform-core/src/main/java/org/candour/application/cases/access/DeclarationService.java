@@ -6,21 +6,30 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
 import org.candour.engine.Engine;
+import org.candour.engine.access.CaseVisibilityFilter;
 
 /** Supplies what a user needs in order to declare their interests in a case. */
 public record DeclarationService(QueryRunner queries) {
   /**
-   * Returns the names of the subject and their family, and logs the access. There are none for a
-   * user who is not a full reader. Empty if the user has no access to the case.
+   * What a user is shown before they declare.
+   *
+   * @param names the subject and their family; none unless the user reads a review or is asked for
+   *     a return
+   * @param onlySuppliesInformation whether they are asked for a return and take no other part
    */
-  public Optional<List<String>> names(TenantUser user, String reference) {
+  public record Briefing(List<String> names, boolean onlySuppliesInformation) {}
+
+  /** Returns the briefing, and logs the access. Empty if the user has no access to the case. */
+  public Optional<Briefing> briefing(TenantUser user, String reference) {
     return queries.ofCase(
         user,
         ReadKind.CASE,
         reference,
-        (request, opened) ->
-            Optional.of(
-                Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
-                    .namesForDeclaration()));
+        (request, opened) -> {
+          CaseVisibilityFilter visibility =
+              Engine.visibility(opened.caseFile(), opened.assessment(), request.person());
+          return Optional.of(
+              new Briefing(visibility.namesForDeclaration(), visibility.onlySuppliesInformation()));
+        });
   }
 }

@@ -21,6 +21,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Journal;
@@ -74,6 +75,7 @@ public record CaseChronology(
     Map<String, List<ChronologyEvent>> byAgency = new LinkedHashMap<>();
     boolean complete =
         view.limited().isEmpty() && view.unseen().isEmpty() && view.toDeclare().isEmpty();
+    RestrictedContent restricted = RestrictedContent.in(view.history());
     for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive() && known.event() instanceof ProgressEvent.StepDone done) {
         complete &= !(view.redacted().contains(known.sequence()) && asksForChronology(view, done));
@@ -83,7 +85,9 @@ public record CaseChronology(
         Set<Map<String, Value>> sent =
             earlier.stream().map(ChronologyEvent::cells).collect(Collectors.toSet());
         view.formatter().fields(known.entry()).stream()
-            .flatMap(field -> eventsIn(view, done, field))
+            .flatMap(
+                field ->
+                    eventsIn(view, done, field, restricted.covers(known.sequence(), field.id())))
             .filter(event -> !sent.contains(event.cells()))
             .forEach(earlier::add);
       }
@@ -117,15 +121,16 @@ public record CaseChronology(
   }
 
   private static Stream<ChronologyEvent> eventsIn(
-      CaseView view, ProgressEvent.StepDone done, Field field) {
+      CaseView view, ProgressEvent.StepDone done, Field field, boolean restricted) {
     Value answer = done.answers().getOrDefault(field.id(), new Value.NotKnown()).open();
     if (!isChronology(field) || !(answer instanceof Value.Rows table)) {
       return Stream.empty();
     }
     String name =
         done.agency()
-            .map(agency -> FrameworkNames.agency(view.framework(), agency))
-            .orElse("The partnership");
+                .map(agency -> FrameworkNames.agency(view.framework(), agency))
+                .orElse("The partnership")
+            + (restricted ? RestrictedContent.LABEL : "");
     return table.rows().stream()
         .map(row -> new ChronologyEvent(done.agency().orElse(""), name, field, row));
   }

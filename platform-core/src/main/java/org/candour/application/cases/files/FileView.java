@@ -15,6 +15,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -41,6 +42,8 @@ public record FileView(
     State state,
     boolean unreadable,
     List<FileView> earlier) {
+
+  private static final String RESTRICTED = "RESTRICTED - ";
 
   /** Whether the file can be opened. */
   public enum State {
@@ -85,11 +88,29 @@ public record FileView(
             .collect(Collectors.toMap(KnownEntry::sequence, known -> known));
     Set<Long> replaced = new HashSet<>();
     validEntries.values().forEach(k -> file(k).replaces().ifPresent(replaced::add));
+    Set<Long> restricted = RestrictedContent.in(journal).sequences();
     return validEntries.values().stream()
         .filter(known -> !replaced.contains(known.sequence()))
         .sorted((a, b) -> Long.compare(b.sequence(), a.sequence()))
         .map(known -> of(known, rows, names, earlier(known, validEntries, rows, names)))
+        .map(file -> restricted.contains(file.sequence()) ? file.markedRestricted() : file)
         .toList();
+  }
+
+  /** The mark is in the name, so that it appears in every list, pack and download. */
+  private FileView markedRestricted() {
+    return new FileView(
+        sequence,
+        file,
+        of,
+        agency,
+        name.isEmpty() ? name : RESTRICTED + name,
+        hash,
+        by,
+        attached,
+        state,
+        unreadable,
+        earlier.stream().map(FileView::markedRestricted).toList());
   }
 
   private static AttachedFile file(KnownEntry known) {

@@ -14,9 +14,11 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.validation.Authority;
 
 /** Finds who can respond for each agency in one case. */
@@ -51,7 +53,12 @@ final class RespondentFinder {
             .filter(OrganisationContact::invited)
             .filter(invitee -> gainsAccess(agency, invitee.person()))
             .toList(),
-        request.data().directory().find(agency));
+        request.data().directory().find(agency),
+        ContactConflict.in(loaded.caseFile(), loaded.assessment()).stream()
+            .filter(conflict -> conflict.of().agency().equals(agency))
+            .map(conflict -> PersonNames.nameOf(request.data().names(), conflict.person()))
+            .distinct()
+            .toList());
   }
 
   /** Returns everyone invited to a role at the agency, whether or not it leads to this case. */

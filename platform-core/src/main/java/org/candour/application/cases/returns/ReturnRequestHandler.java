@@ -2,6 +2,7 @@ package org.candour.application.cases.returns;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Authority;
 
 /** Requests or chases returns within one transaction, so that a refusal leaves nothing behind. */
@@ -77,8 +79,12 @@ final class ReturnRequestHandler {
 
     Set<String> fresh = new TreeSet<>(agencies);
     fresh.removeAll(alreadyAsked);
+    ReturnPeriod period = ReturnPeriod.in(request.answers());
+    Map<String, Value> answers = new HashMap<>(request.answers());
+    answers.keySet().removeAll(period.answers().keySet());
     boolean amends =
-        request.message().isPresent()
+        period.isSet()
+            || request.message().isPresent()
             || request.dueBy().isPresent()
             || !request.deadlines().isEmpty();
     if (fresh.isEmpty() && (alreadyAsked.isEmpty() || (requestStep.isEmpty() && !amends))) {
@@ -92,8 +98,8 @@ final class ReturnRequestHandler {
     events.addAll(contactEvents(request.contacts()));
     append(events, Optional.empty(), EntryBasis.ACT);
     if (requestStep.isPresent()) {
-      complete(requestStep.get(), request.answers());
-    } else if (!request.answers().isEmpty()) {
+      complete(requestStep.get(), answers);
+    } else if (!answers.isEmpty()) {
       throw RollbackException.refused(
           Reason.input("answers", "This request completes no step, so it takes no answers."));
     }
@@ -195,16 +201,12 @@ final class ReturnRequestHandler {
 
   private void amend(ReturnRequestCommand.RequestReturns request, Set<String> agencies) {
     List<JournalEvent> shared = new ArrayList<>();
-    if (request.message().isPresent() || request.dueBy().isPresent()) {
-      shared.add(
-          asked(
-              agencies,
-              request.dueBy(),
-              request
-                  .message()
-                  .<Map<String, Value>>map(
-                      text -> Map.of(AgencyEvent.AgenciesAsked.WORDS, new Value.Text(text)))
-                  .orElse(Map.of())));
+    Map<String, Value> terms = new HashMap<>(ReturnPeriod.in(request.answers()).answers());
+    request
+        .message()
+        .ifPresent(text -> terms.put(AgencyEvent.AgenciesAsked.WORDS, new Value.Text(text)));
+    if (!terms.isEmpty() || request.dueBy().isPresent()) {
+      shared.add(asked(agencies, request.dueBy(), terms));
     }
     append(shared, Optional.empty(), EntryBasis.ACT);
     List<JournalEvent> individual = new ArrayList<>();
@@ -313,9 +315,6 @@ final class ReturnRequestHandler {
 
   /** Returns the agencies that have not answered, even if the step is not open yet. */
   private Set<String> owing() {
-    StepStatus step = step();
-    Set<String> agencies = new TreeSet<>(step.agencies());
-    agencies.removeAll(step.byAgency().keySet());
-    return agencies;
+    return step().awaited();
   }
 }

@@ -69,7 +69,7 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
             .flatMap(review -> review.steps().stream())
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
             .filter(step -> step.state() == StepStatus.State.OPEN)
-            .flatMap(step -> step.agencies().stream().filter(a -> !step.byAgency().containsKey(a)))
+            .flatMap(step -> step.awaited().stream())
             .distinct()
             .toList();
     if (outstanding.isEmpty() || !request.caller().canManageCases()) {

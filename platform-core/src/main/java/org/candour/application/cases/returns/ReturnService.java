@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
@@ -37,6 +40,19 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         ReadKind.CASE,
         locator.reference(),
         (request, opened) -> new ReturnViewBuilder(request, opened).of(locator));
+  }
+
+  /** Opens a case in order to read its returns. The access log shows that a paper was read. */
+  public Optional<CaseReturns> all(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.PAPER,
+        reference,
+        (request, opened) -> {
+          CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+          return Optional.of(
+              new CaseReturns(view, AttachmentService.files(request, view.id(), view.history())));
+        });
   }
 
   /** Starts an import into the chronology of a return. Empty if the return has none. */

@@ -14,7 +14,10 @@ import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.access.ReturnReaders;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.ReturnPeriod;
+import org.candour.engine.validation.Journal;
 
 /**
  * A return as shown to people at its agency.
@@ -115,6 +118,17 @@ public record ReturnView(
                     review.type(),
                     locator.step()))
         .orElse(List.of());
+  }
+
+  /** Returns its status, deadline and entries. */
+  public AgencyReturn agencyReturn() {
+    return new AgencyReturn(
+        inCase.assessment().review(locator.review()).orElseThrow(), status, locator.agency());
+  }
+
+  /** Returns the period that the business unit asked it to cover. */
+  public ReturnPeriod period() {
+    return ReturnPeriod.of(agencyReturn(), Journal.of(inCase.history()));
   }
 
   /** Returns the obligation that this return fulfils. */

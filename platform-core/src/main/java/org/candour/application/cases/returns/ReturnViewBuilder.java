@@ -42,7 +42,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     return represents(locator.agency())
         ? step(locator.review(), locator.step())
             .map(step -> step.owedBy(Optional.of(locator.agency())))
-            .filter(step -> !step.due().isEmpty() || step.byAgency().containsKey(locator.agency()))
+            .filter(step -> step.agencies().contains(locator.agency()))
         : Optional.empty();
   }
 

@@ -44,6 +44,7 @@ public sealed interface Command
         ReferralCommand,
         ReportCommand,
         RetentionCommand,
+        ReturnChangeCommand,
         ReturnCommand,
         ReturnRequestCommand,
         SamplingCommand,

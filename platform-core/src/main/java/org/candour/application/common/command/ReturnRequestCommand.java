@@ -33,7 +33,8 @@ public sealed interface ReturnRequestCommand extends Command {
    * @param message a covering message, which is shown with the return form
    * @param dueBy the due date for all, if the policy sets none
    * @param deadlines due dates for individual agencies; the command options give the reason
-   * @param answers the answers to the questions of the step that this completes
+   * @param answers the answers to the questions of the step that this completes, and the period to
+   *     cover under the keys of {@code ReturnPeriod}
    */
   @Stored("RequestReturns")
   @CommandLabel("Request agency returns")

@@ -6,9 +6,11 @@ import java.util.Set;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -21,7 +23,15 @@ public final class RollingUpgrade {
 
   /** The kinds of entry that this release adds. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
-      Set.of(DisclosureEvent.MatchesConfirmed.class, BusinessEvent.MeetingSubmitted.class);
+      Set.of(
+          DisclosureEvent.MatchesConfirmed.class,
+          BusinessEvent.MeetingSubmitted.class,
+          AccessEvent.InviteeJoined.class,
+          ReturnEvent.ReturnClosed.class,
+          ReturnEvent.MoreTimeAsked.class,
+          ReturnEvent.ColleagueProposed.class,
+          ReturnEvent.ReturnProposalAnswered.class,
+          ReturnEvent.ReturnRestricted.class);
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 

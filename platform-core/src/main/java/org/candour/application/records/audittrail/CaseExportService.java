@@ -105,7 +105,12 @@ public class CaseExportService {
   private Download file(RequestContext request, CaseView view, Optional<JournalEntry> decision) {
     CaseExportBuilder export =
         new CaseExportBuilder(
-            request.partnership(), request.tx(), request.data(), view, decision, request.now());
+            request.partnership(),
+            request.tx(),
+            request.data(),
+            view.withoutRestricted(),
+            decision,
+            request.now());
     String name =
         view.reference() + decision.map(d -> "-decision-" + d.sequence()).orElse("") + ".zip";
     return new Download(name, ByteString.of(export.zip(heads.key())));

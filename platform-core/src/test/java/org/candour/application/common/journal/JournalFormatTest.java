@@ -129,6 +129,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
@@ -414,6 +415,14 @@ class JournalFormatTest {
         new MeetingPublished("m1", true),
         new BusinessEvent.MeetingSubmitted("m1", new PersonId("sam"), 1, ANSWERS),
         new DisclosureEvent.MatchesConfirmed(List.of(3L), List.of(7), ANSWERS),
+        new ReturnEvent.ReturnClosed("review-1", "returns", "police", ANSWERS),
+        new ReturnEvent.MoreTimeAsked(
+            "review-1", "returns", "police", LocalDate.of(2026, 4, 2), ANSWERS),
+        new ReturnEvent.ColleagueProposed("review-1", "returns", "police", ANSWERS),
+        new ReturnEvent.ReturnProposalAnswered("review-1", "returns", "police", 4, true, ANSWERS),
+        new ReturnEvent.ReturnRestricted(
+            "review-1", "returns", "police", Set.of("fact"), Set.of(4L)),
+        new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
         new InvitationEvent.PersonInvited(new PersonId("invited 1")),

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -112,10 +113,11 @@ public class DeclarationController extends AbstractController {
   }
 
   private FormPage page(CaseView view, String banner) {
-    List<String> names = declarationService.names(user(), reference).orElse(List.of());
+    DeclarationService.Briefing briefing =
+        declarationService.briefing(user(), reference).orElseThrow(NotFoundException::new);
     return new FormPage(
         "access/declare.vm",
         CaseHeader.subpage(view, "Declare any interests").withBanner(banner),
-        DeclarationPage.of(view, names, otherPerson(view), returnUrl(view)));
+        DeclarationPage.of(view, briefing, otherPerson(view), returnUrl(view)));
   }
 }

@@ -3,6 +3,7 @@ package org.candour.web.cases.access;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.DeclarationService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PersonId;
@@ -16,13 +17,15 @@ import org.candour.web.common.ReasonView;
  *
  * @param onBehalfOf the name of the person whose declarations the business unit records; empty for
  *     the user's own
- * @param names the subject and their family; none for a user who is only asked for a return
+ * @param names the subject and their family
+ * @param onlySuppliesInformation whether the user is asked for a return and takes no other part
  * @param reviews the type and referring agency of each review
  */
 public record DeclarationPage(
     String caseTitle,
     String onBehalfOf,
     List<String> names,
+    boolean onlySuppliesInformation,
     List<String> reviews,
     String action,
     String conflict,
@@ -38,13 +41,17 @@ public record DeclarationPage(
   }
 
   static DeclarationPage of(
-      CaseView view, List<String> names, Optional<PersonId> other, String returnTo) {
+      CaseView view,
+      DeclarationService.Briefing briefing,
+      Optional<PersonId> other,
+      String returnTo) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(
         CaseHeader.name(view),
         other.map(person -> PersonNames.nameOf(view.names(), person)).orElse(""),
-        names,
+        briefing.names(),
+        other.isEmpty() && briefing.onlySuppliesInformation(),
         view.assessment().reviews().stream().map(r -> review(r, view)).toList(),
         other
             .map(person -> DeclarationLinks.onBehalfOf(caller, person, view.reference(), returnTo))

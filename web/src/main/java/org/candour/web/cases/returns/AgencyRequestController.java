@@ -17,20 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.returns.RequestReceipt;
-import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnRequestService;
-import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
-import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
@@ -62,31 +58,21 @@ public class AgencyRequestController extends AbstractController {
   @PathParam("review")
   String review = "";
 
-  /**
-   * Shows the request form, or with {@code chase} the form for chasing those agencies. Readers
-   * outside the business unit see the returns instead.
-   */
+  /** Shows the request form. Chasing, and reading returns, are on the Returns tab. */
   @GET
   public Response form(@Context UriInfo uri) {
     CaseView view = open();
     FormData query = new FormData(uri.getQueryParameters());
     RequestTarget target = target(view, query);
-    if (!view.caller().canChangeCases()) {
-      return tab.show(view, Optional.empty(), "");
+    if (!view.caller().canChangeCases() || !query.all("chase").isEmpty()) {
+      return PageResponses.redirectTo(ReturnUrls.tab(view));
     }
     if (AuditView.auditIn(view).filter(audit -> !audit.missing().isEmpty()).isPresent()) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/audit");
     }
-    if (query.all("chase").isEmpty()) {
-      return requestFlow(
-              view, new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()))
-          .show();
-    }
-    Set<String> agencies = target.outstanding();
-    agencies.retainAll(query.all("chase"));
-    return agencies.isEmpty()
-        ? PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.NOTHING_TO_CHASE)
-        : chaseFlow(view, target, agencies).show();
+    return requestFlow(
+            view, new AgencyRequestForm(target, view.assessment().facts(), FormData.empty()))
+        .show();
   }
 
   /** Requests or chases returns, according to the {@code do} field. */
@@ -96,7 +82,7 @@ public class AgencyRequestController extends AbstractController {
     CaseView view = open();
     require(view.caller().canManageCases());
     RequestTarget target = target(view, form);
-    return form.is("do", "remind") || form.is("do", "add-contact")
+    return form.is("do", "remind")
         ? chase(view, target, form)
         : request(view, new AgencyRequestForm(target, view.assessment().facts(), form));
   }
@@ -122,46 +108,17 @@ public class AgencyRequestController extends AbstractController {
     if (agencies.isEmpty()) {
       return PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.NOTHING_TO_CHASE);
     }
-    boolean mailServer = tab.sendsEmail(view.caller());
-    Map<String, NewContact> contacts = AgencyRequestForm.newContacts(agencies, data);
     FormFlow flow =
-        chaseFlow(view, target, agencies)
-            .refusals(
-                reasons ->
-                    reasons.stream().map(reason -> atContact(reason, agencies, data)).toList());
-    if (contacts.isEmpty()
-        && respondents(view, agencies).values().stream()
-            .noneMatch(people -> isReachable(people, mailServer))) {
-      return flow.ifValid(data, () -> flow.show(data));
-    }
+        FormFlow.of(
+            form ->
+                tab.page(tab.open(user(), reference), Optional.empty(), Optional.empty(), 1, ""));
     return execute(
         view,
         flow,
         data,
         () ->
             new ReturnRequestCommand.ChaseReturns(
-                review, target.stepId(), agencies, contacts, mailServer));
-  }
-
-  private static boolean isReachable(Respondents people, boolean mailServer) {
-    return !ReturnsPageBuilder.needsContact(people, mailServer)
-        || (mailServer && people.mailbox().isPresent());
-  }
-
-  private static List<FieldError> checkContacts(Set<String> agencies, FormData data) {
-    boolean required =
-        data.is("do", "add-contact") && AgencyRequestForm.newContacts(agencies, data).isEmpty();
-    return agencies.stream()
-        .map(agency -> AgencyRequestForm.newContact(agency, data))
-        .map(contact -> required ? contact.validateRequired() : contact.validate())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private static FieldError atContact(Reason reason, Set<String> agencies, FormData data) {
-    String field = reason.field().orElse("");
-    return FieldError.of(
-        reason, AgencyRequestForm.contactControl(field, agencies, data).orElse(""));
+                review, target.stepId(), agencies, Map.of(), tab.sendsEmail(view.caller())));
   }
 
   private Response execute(
@@ -172,15 +129,16 @@ public class AgencyRequestController extends AbstractController {
             returnRequestService.execute(view.caller().user(), reference, command.get(), options),
         receipt ->
             receipt.isPresent()
-                ? confirm(open(), command.get(), receipt.get())
+                ? confirm(command.get(), receipt.get())
                 : PageResponses.redirectTo(ReturnUrls.tab(view), FlashMessage.REQUEST_REPEATED));
   }
 
   /** Answers with the page rather than a redirect, because the receipt is not stored. */
-  private Response confirm(CaseView view, ReturnRequestCommand command, RequestReceipt receipt) {
+  private Response confirm(ReturnRequestCommand command, RequestReceipt receipt) {
     List<InvitationLinkPage> links =
         receipt.links().stream().map(link -> InvitationLinkPage.of(link, request)).toList();
-    return tab.show(view, Optional.of(RequestConfirmation.of(receipt, command, view, links)), "");
+    return tab.confirm(
+        user(), reference, view -> RequestConfirmation.of(receipt, command, view, links));
   }
 
   private FormFlow requestFlow(CaseView view, AgencyRequestForm form) {
@@ -202,29 +160,6 @@ public class AgencyRequestController extends AbstractController {
         "returns/ask.vm",
         CaseHeader.subpage(view, "Request agency returns"),
         AgencyRequestPage.of(view, form, groups, tab.sendsEmail(view.caller()), errors));
-  }
-
-  private FormFlow chaseFlow(CaseView view, RequestTarget target, Set<String> agencies) {
-    return FormFlow.of(form -> chasePage(view, target, agencies, form.data()))
-        .check(data -> checkContacts(agencies, data));
-  }
-
-  private FormPage chasePage(
-      CaseView view, RequestTarget target, Set<String> agencies, FormData data) {
-    return new FormPage(
-        "returns/chase.vm",
-        CaseHeader.subpage(view, "Chase returns"),
-        ChasePage.of(
-            view, target, respondents(view, agencies), tab.sendsEmail(view.caller()), data));
-  }
-
-  private Map<String, Respondents> respondents(CaseView view, Set<String> agencies) {
-    Map<String, Respondents> all =
-        returnRequestService.respondents(view.caller().user(), reference);
-    return agencies.stream()
-        .collect(
-            Collectors.toMap(
-                agency -> agency, agency -> all.getOrDefault(agency, Respondents.NONE)));
   }
 
   private RequestTarget target(CaseView view, FormData form) {

@@ -2,6 +2,7 @@ package org.candour.web.cases.returns;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,11 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.participants.ReturnPeriod;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
@@ -38,10 +42,10 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   /** The due date for all, where the policy sets none. */
   private static final Control<LocalDate> DUE = Control.date("due", "The due date");
 
-  private static final Control<LocalDate> DEADLINE = Control.date("until", "The deadline");
-
-  /** The one agency that is to have that deadline. */
-  private static final Control<String> DEADLINE_AGENCY = Control.text("one");
+  private static final Control<LocalDate> PERIOD_FROM =
+      Control.date(AgencyEvent.AgenciesAsked.PERIOD_FROM, "The start of the period");
+  private static final Control<LocalDate> PERIOD_TO =
+      Control.date(AgencyEvent.AgenciesAsked.PERIOD_TO, "The end of the period");
 
   private static final Control<String> REASON = CommandOptionFields.OVERRIDE_REASON;
 
@@ -53,7 +57,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   }
 
   /** Returns the contacts typed for these agencies. */
-  static Map<String, NewContact> newContacts(Set<String> agencies, FormData data) {
+  private static Map<String, NewContact> newContacts(Set<String> agencies, FormData data) {
     Map<String, NewContact> contacts = new TreeMap<>();
     agencies.forEach(
         agency ->
@@ -62,7 +66,8 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   }
 
   /** Returns the input that a reason about a new contact refers to, if it is one. */
-  static Optional<String> contactControl(String field, Set<String> agencies, FormData data) {
+  private static Optional<String> contactControl(
+      String field, Set<String> agencies, FormData data) {
     return agencies.stream()
         .filter(agency -> field.startsWith(ReturnRequestService.contactField(agency)))
         .findFirst()
@@ -98,10 +103,9 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
 
   FormFlow addChecks(FormFlow flow) {
     return flow.check(data -> checkRecipients())
-        .controls(DUE)
+        .controls(DUE, PERIOD_FROM, PERIOD_TO)
         .check(data -> checkDueDateIsOpen())
         .check(data -> checkAnswers())
-        .controls(deadlineControls())
         .controls(MESSAGE, REASON)
         .refusals(reasons -> reasons.stream().map(this::toError).toList());
   }
@@ -122,7 +126,8 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
     }
     return List.of(
         FieldError.input(
-            "", "The policy sets the due date. Use “Set a different deadline” for one agency"));
+            "",
+            "The policy sets the due date. To change it for one agency, use “Change or close” on the Returns tab"));
   }
 
   /** Whether a rule is enforced, and can be departed from, is left to the engine. */
@@ -132,20 +137,10 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
         .toList();
   }
 
-  /** A different deadline needs an agency, a date and a reason. */
-  private List<Control<?>> deadlineControls() {
-    if (DEADLINE_AGENCY.find(data).isPresent()) {
-      return List.of(
-          DEADLINE.required("Enter the agency’s deadline"),
-          Control.text(REASON.name()).required("Enter the reason for the different deadline"));
-    }
-    boolean dated = DEADLINE.find(data).isPresent() || DEADLINE.error(data).isPresent();
-    return dated
-        ? List.of(DEADLINE_AGENCY.required("Select the agency that this deadline is for"))
-        : List.of();
-  }
-
   ReturnRequestCommand toCommand(boolean mailServer) {
+    Map<String, Value> answers =
+        new HashMap<>(FormAnswers.of(target.questions(facts), data).values());
+    answers.putAll(new ReturnPeriod(PERIOD_FROM.find(data), PERIOD_TO.find(data)).answers());
     return new ReturnRequestCommand.RequestReturns(
         target.review().review(),
         target.stepId(),
@@ -160,8 +155,8 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
         newContacts(selected(), data),
         MESSAGE.find(data),
         DUE.find(data),
-        DEADLINE.find(data).map(day -> Map.of(DEADLINE_AGENCY.get(data), day)).orElse(Map.of()),
-        FormAnswers.of(target.questions(facts), data).values(),
+        Map.of(),
+        answers,
         mailServer);
   }
 
@@ -201,10 +196,10 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
         .anyMatch(question -> question.field().id().equals(field))) {
       return FormAnswers.ANSWER + field;
     }
-    if (field.equals(DEADLINE.name()) && DEADLINE.find(data).isEmpty()) {
+    if (field.equals("until")) {
       return DUE.name();
     }
-    return Set.of(DEADLINE.name(), REASON.name(), MESSAGE.name(), AGENCIES).contains(field)
+    return Set.of(PERIOD_FROM.name(), REASON.name(), MESSAGE.name(), AGENCIES).contains(field)
         ? field
         : "";
   }

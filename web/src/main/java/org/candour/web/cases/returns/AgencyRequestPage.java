@@ -1,7 +1,6 @@
 package org.candour.web.cases.returns;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Register;
 import org.candour.domain.form.Option;
@@ -24,7 +23,6 @@ import org.candour.web.people.organisations.OrganisationFields;
  * @param parentAgencies the agencies that a new organisation can come under
  * @param takesDueDate whether the user sets the due date
  * @param questions the questions of the step that the request completes
- * @param deadlineAgencies the agencies that can be given a different deadline
  * @param mailServer whether emails are sent
  */
 public record AgencyRequestPage(
@@ -41,7 +39,6 @@ public record AgencyRequestPage(
     List<Option> parentAgencies,
     boolean takesDueDate,
     List<Question> questions,
-    List<Option> deadlineAgencies,
     boolean mailServer) {
 
   static AgencyRequestPage of(
@@ -73,20 +70,6 @@ public record AgencyRequestPage(
         target.questions(request.facts()).stream()
             .map(question -> Question.of(question, form, errors))
             .toList(),
-        deadlineAgencies(register, target, groups),
         mailServer);
-  }
-
-  private static List<Option> deadlineAgencies(
-      Register register, RequestTarget target, List<AgencyOption.Group> groups) {
-    Stream<String> outstanding = target.outstanding().stream();
-    Stream<String> notAsked =
-        groups.stream()
-            .flatMap(
-                group -> Stream.concat(group.agency().stream(), group.organisations().stream()))
-            .map(AgencyOption::value);
-    return Stream.concat(outstanding, notAsked)
-        .map(agency -> new Option(agency, register.agencyName(agency)))
-        .toList();
   }
 }

@@ -5,19 +5,20 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Option;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of the page that confirms a nil return.
  *
  * @param subject the name and date of birth of the person that the request is about
+ * @param options the types of nil return
  * @param hasDraft whether any answer has been saved, which will not be sent
  * @param files the names of the attached files, which will be sent
  */
 public record NilReturnPage(
     String subject,
     String agency,
-    String option,
-    String label,
+    List<Question.Pick> options,
     boolean hasDraft,
     List<String> files,
     String action) {
@@ -26,8 +27,9 @@ public record NilReturnPage(
     return new NilReturnPage(
         CaseSubject.of(view.inCase().assessment().facts()).displayText(),
         view.agencyName(),
-        option.id(),
-        option.label(),
+        view.agencyReturn().nilResponses().stream()
+            .map(nil -> new Question.Pick(nil.id(), nil.label(), nil.equals(option)))
+            .toList(),
         !view.answers().isEmpty(),
         files.stream().map(FileView::name).toList(),
         ReturnPage.url(view));

@@ -5,12 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.RequestReceipt;
+import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 import org.candour.web.people.InvitationLinkPage;
 
 /**
@@ -53,6 +55,24 @@ public record RequestConfirmation(
             && lines.stream().allMatch(line -> line.fix().isEmpty()),
         note(receipt),
         lines,
+        links);
+  }
+
+  /** Confirms that an agency has a new contact. */
+  static RequestConfirmation of(
+      ReturnChangeService.NamedContact contact, List<InvitationLinkPage> links) {
+    String note = "They were not emailed. Tell them about the request yourself.";
+    if (contact.emailed()) {
+      note =
+          contact.invited()
+              ? "We are emailing them an invitation. They will see the request once they accept it."
+              : "We are emailing them the request.";
+    }
+    return new RequestConfirmation(
+        contact.name() + " is now the contact for this return.",
+        contact.emailed(),
+        note,
+        List.of(),
         links);
   }
 
@@ -152,7 +172,9 @@ public record RequestConfirmation(
         ? List.of(
             Link.to(
                 "Add a contact for " + delivery.name(),
-                ReturnUrls.chase(view, command.review(), command.step(), delivery.agency())))
+                ReturnUrls.tab(view)
+                    + Urls.of(command.review(), command.step(), delivery.agency())
+                    + "/change?do=contact"))
         : List.of();
   }
 }

@@ -39,6 +39,9 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
     if (review.openRequestFor(step.step().id()).isPresent()) {
       return 0;
     }
+    if (step.owedAfterDecision()) {
+      return 3;
+    }
     return switch (step.state()) {
       case OPEN -> step.step().owner() instanceof Owner.EachInvolvedAgency ? 1 : 2;
       case MET -> 3;
@@ -56,9 +59,7 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
 
   /** Returns a modifiable set of the agencies that were asked and have not answered. */
   Set<String> outstanding() {
-    Set<String> agencies = new TreeSet<>(asked());
-    step.ifPresent(status -> agencies.removeAll(status.byAgency().keySet()));
-    return agencies;
+    return step.map(StepStatus::awaited).orElseGet(TreeSet::new);
   }
 
   /** Returns the questions of the step that sending the request completes. */

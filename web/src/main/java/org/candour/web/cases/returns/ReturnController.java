@@ -3,6 +3,7 @@ package org.candour.web.cases.returns;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -69,6 +70,11 @@ public class ReturnController extends AbstractController {
 
   @PathParam("step")
   String step = "";
+
+  /** The page of a long chronology that has been sent. */
+  @QueryParam("page")
+  @DefaultValue("1")
+  int chronologyPage = 1;
 
   /**
    * Redirects to the return of the caller's agency, or to the case if they represent none. Emails
@@ -140,6 +146,12 @@ public class ReturnController extends AbstractController {
       case "chronology" ->
           save(form, () -> PageResponses.redirectTo(ReturnPage.url(view) + ChronologyPage.PATH));
       case "files" -> save(form, () -> PageResponses.redirectTo(ReturnPage.filesUrl(view)));
+      case "restrict" ->
+          save(
+              form,
+              () ->
+                  PageResponses.redirectTo(
+                      ReturnUrls.of(view.inCase(), view.agencyReturn()) + "/restrict"));
       case "ask" -> saveAndRequestApproval(form);
       case "hand-back" -> execute(form, form.sendBack(), FlashMessage.HANDED_BACK);
       default ->
@@ -251,7 +263,7 @@ public class ReturnController extends AbstractController {
     return new FormPage(
         "returns/return.vm",
         layout(view, title).withBanner(banner),
-        ReturnPage.of(view, files(view), form.data(), form.errors(), now()));
+        ReturnPage.of(view, files(view), form.data(), form.errors(), now(), chronologyPage));
   }
 
   private FormPage nilPage(ReturnView view, Option option) {

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
@@ -18,11 +20,15 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.DefaultReturnQuestion;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.RequestOptions;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
@@ -38,6 +44,8 @@ import org.candour.web.reviews.documents.StepDocuments;
  * @param files the agency's attachments
  * @param sent what was sent; empty until then
  * @param withdrawable whether it can still be withdrawn
+ * @param received the return as sent; at most one
+ * @param restricted the questions whose answers are restricted
  */
 public record ReturnPage(
     Request request,
@@ -47,15 +55,19 @@ public record ReturnPage(
     List<FileLine> files,
     StepDocuments documents,
     String sent,
-    boolean withdrawable) {
+    boolean withdrawable,
+    List<ReturnCard> received,
+    RequestOptions options,
+    List<String> restricted) {
 
   /**
    * What the agency has been asked for.
    *
    * @param task the name of the task; empty if it is a return
    * @param subject the name and date of birth of the person that the request is about
-   * @param readers who will be able to read the return
-   * @param due the deadlines as text; lateness is stated but blocks nothing
+   * @param readers who will be able to read the return; empty if the page of the request says so
+   * @param due the deadlines and the period to cover, as text; lateness is stated but blocks
+   *     nothing
    * @param message the business unit's covering message; empty if there is none
    */
   public record Request(
@@ -67,12 +79,8 @@ public record ReturnPage(
       List<String> due,
       String message) {}
 
-  /**
-   * Where the page leads.
-   *
-   * @param colleagues the URL for giving colleagues access; empty if the user may not
-   */
-  public record Links(String action, String back, String colleagues, String history) {}
+  /** Where the page leads. */
+  public record Links(String action, String back, String history) {}
 
   /**
    * The questions, with the answers so far.
@@ -131,12 +139,23 @@ public record ReturnPage(
       FormData formData,
       List<FieldError> errors,
       Instant now) {
+    return of(view, files, formData, errors, now, 1);
+  }
+
+  /** Builds the page with one page of a long chronology that has been sent. */
+  static ReturnPage of(
+      ReturnView view,
+      List<FileView> files,
+      FormData formData,
+      List<FieldError> errors,
+      Instant now,
+      int page) {
     ReturnLocator locator = view.locator();
     String address = CaseHeader.url(view.inCase().caller(), locator.reference());
-    String colleagues = view.inCase().accessManagement().canManage() ? address + "/access" : "";
+
     return new ReturnPage(
         request(view, now),
-        new Links(url(view), address, colleagues, address + "/history"),
+        new Links(url(view), address, address + "/history"),
         draft(new ReturnForm(view, formData), errors),
         ManagerApprovalPanel.of(view),
         files.stream().map(file -> fileLine(view, file, address)).toList(),
@@ -148,7 +167,24 @@ public record ReturnPage(
             url(view),
             errors),
         view.sent().map(sent -> sent(view, sent)).orElse(""),
-        view.canWithdraw());
+        view.canWithdraw(),
+        ReceivedReturn.of(view.inCase(), view.agencyReturn(), files)
+            .map(received -> ReturnCard.of(received, url(view), page))
+            .stream()
+            .toList(),
+        RequestOptions.of(view),
+        restricted(view));
+  }
+
+  private static List<String> restricted(ReturnView view) {
+    Set<String> ids =
+        RestrictedContent.on(view.agencyReturn(), Journal.of(view.inCase().history()))
+            .map(ReturnEvent.ReturnRestricted::questions)
+            .orElse(Set.of());
+    return view.agencyReturn().restrictableQuestions().stream()
+        .filter(field -> ids.contains(field.id()))
+        .map(Field::label)
+        .toList();
   }
 
   private static Request request(ReturnView view, Instant now) {
@@ -156,9 +192,19 @@ public record ReturnPage(
         view.inCase().reference(),
         view.isReturn() ? "" : view.duty().taskName(),
         CaseSubject.of(view.inCase().assessment().facts()).displayText(),
-        view.readers(),
+        view.inCase().isLimited() && view.isReturn() && view.agencyReturn().status().isOwed()
+            ? List.of()
+            : view.readers(),
         view.agencyName(),
-        dueDates(view.status().due(), now),
+        Stream.concat(
+                dueDates(
+                    view.status().due().stream()
+                        .filter(due -> due.state() != StepDeadline.State.MISSED)
+                        .toList(),
+                    now)
+                    .stream(),
+                Stream.of(view.period().instruction()).filter(text -> !text.isEmpty()))
+            .toList(),
         view.text().orElse(""));
   }
 

@@ -4,56 +4,50 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.engine.assessment.AgencyReturn;
 
 /**
- * One agency's line on the Returns tab.
+ * One agency's line on the Returns tab or the case overview.
  *
  * @param contacts who can respond, with their telephone numbers; shown to the business unit only
- * @param detail the due date, or the date received
- * @param note the answer given, or when the agency was last emailed or chased
- * @param readUrl where its return is read; empty until it is received
- * @param chase the label of the button that chases it; empty if it cannot be chased
- * @param addContactUrl where a contact is added; empty if it has one
+ * @param detail the due date, how late it is, or the date received or closed
+ * @param note the answer given, why it was closed, or when the agency was last reminded
  */
 public record ReturnRow(
     String agency,
     String name,
     List<String> contacts,
-    Status status,
+    AgencyReturn.Status status,
+    boolean moreTimeRequested,
     String detail,
     String note,
-    String readUrl,
-    String chase,
-    String addContactUrl) {
+    Actions actions) {
 
-  /** The status of a return, in the order in which rows are listed. */
-  public enum Status {
-    OVERDUE("Overdue", "red"),
-    OUTSTANDING("Outstanding", "grey"),
-    NOT_SENT("Not requested yet", "grey"),
-    RECEIVED("Received", "green"),
-    NIL("Nil return", "green"),
-    NOT_NEEDED("No longer needed", "grey");
+  /**
+   * What the reader can do. Each is a URL, or empty if they cannot.
+   *
+   * @param chase not a URL but the label of the button that chases it
+   */
+  public record Actions(
+      String read, String chase, String addContact, String record, String change, String reopen) {}
 
-    private final String label;
-    private final String colour;
+  public String label() {
+    return moreTimeRequested ? "More time requested" : status.label();
+  }
 
-    Status(String label, String colour) {
-      this.label = label;
-      this.colour = colour;
+  public String colour() {
+    if (moreTimeRequested) {
+      return "yellow";
     }
+    return switch (status) {
+      case NOT_RECEIVED -> "red";
+      case RECEIVED, NIL_RETURN -> "green";
+      case OUTSTANDING, NOT_REQUESTED, CLOSED -> "grey";
+    };
+  }
 
-    public String label() {
-      return label;
-    }
-
-    public String colour() {
-      return colour;
-    }
-
-    public boolean isAnswered() {
-      return this == RECEIVED || this == NIL;
-    }
+  public boolean isClosed() {
+    return status == AgencyReturn.Status.CLOSED;
   }
 
   /** Describes an agency's contacts, including those who are invited. */

@@ -3,6 +3,7 @@ package org.candour.web.cases.returns;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 
@@ -13,8 +14,29 @@ public final class ReturnUrls {
 
   private ReturnUrls() {}
 
-  static String tab(CaseView view) {
+  public static String tab(CaseView view) {
     return CaseHeader.url(view.caller(), view.reference()) + TAB;
+  }
+
+  /** Returns the address of one agency's return, below which its other pages lie. */
+  public static String of(CaseView view, AgencyReturn of) {
+    return tab(view) + Urls.of(of.review().review(), of.duty().id(), of.agency());
+  }
+
+  /** Returns the URL of the page on which an agency writes its return. */
+  static String form(CaseView view, AgencyReturn of) {
+    return step(view, of) + Urls.of("return", of.agency());
+  }
+
+  /** Returns the URL at which the business unit records a return that came another way. */
+  static String record(CaseView view, AgencyReturn of) {
+    return step(view, of) + "/do?agency=" + Urls.encode(of.agency());
+  }
+
+  private static String step(CaseView view, AgencyReturn of) {
+    return CaseHeader.stepsUrl(
+            CaseHeader.url(view.caller(), view.reference()), of.review().review())
+        + Urls.of(of.duty().id());
   }
 
   /** Returns the URL of the request form, to which chases are also posted. */
@@ -26,7 +48,7 @@ public final class ReturnUrls {
     return request(view, review) + "?step=" + Urls.encode(step);
   }
 
-  /** Returns the URL of the form that takes an agency's contact and chases its return. */
+  /** Returns a URL that leads to where these agencies can be chased. */
   public static String chase(CaseView view, String review, String step, String... agencies) {
     return request(view, review, step)
         + Arrays.stream(agencies)

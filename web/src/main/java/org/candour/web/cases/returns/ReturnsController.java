@@ -3,16 +3,22 @@ package org.candour.web.cases.returns;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.CaseReturns;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormFlow;
 import org.jspecify.annotations.Nullable;
 
 /** The Returns tab of a case, for the users who read a review in full. */
@@ -24,9 +30,44 @@ public class ReturnsController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
-    CaseView view = openCase();
+    CaseReturns returns = tab.open(user(), reference);
+    CaseView view = returns.view();
     return view.isLimited() || !view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()))
-        : tab.show(view, Optional.empty(), FlashMessage.textFor(done));
+        : FormFlow.of(
+                form ->
+                    tab.page(
+                        returns, Optional.empty(), Optional.empty(), 1, FlashMessage.textFor(done)))
+            .show();
+  }
+
+  /** Opens one return. An agency that sees no other is sent to the page of its own. */
+  @GET
+  @Path("{review}/{step}/{agency}")
+  public Response read(
+      @PathParam("review") String review,
+      @PathParam("step") String step,
+      @PathParam("agency") String agency,
+      @QueryParam("page") @DefaultValue("1") int page,
+      @QueryParam("done") @Nullable String done) {
+    CaseReturns returns = tab.open(user(), reference);
+    CaseView view = returns.view();
+    if (!view.toDeclare().isEmpty()) {
+      return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
+    }
+    AgencyReturn found = returns.find(review, step, agency).orElseThrow(NotFoundException::new);
+    if (!view.reads(review)) {
+      require(view.caller().agencies().contains(agency));
+      return PageResponses.redirectTo(ReturnUrls.form(view, found));
+    }
+    return FormFlow.of(
+            form ->
+                tab.page(
+                    returns,
+                    Optional.empty(),
+                    Optional.of(found),
+                    page,
+                    FlashMessage.textFor(done)))
+        .show();
   }
 }

@@ -1,7 +1,9 @@
 package org.candour.web.cases.returns;
 
 import java.util.List;
+import org.candour.domain.rule.Plural;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
 
 /**
  * View model of a case's Returns tab.
@@ -12,14 +14,16 @@ import org.candour.web.cases.CaseHeader;
 public record ReturnsPage(
     CaseHeader head,
     List<RequestConfirmation> confirmation,
-    List<Section> sections,
+    List<Group> groups,
     boolean mailMissing,
     String accessUrl) {
 
   /**
-   * A step that agencies answer.
+   * The returns of one step, which the case overview also shows.
    *
    * @param caption the review and the step, if the case has more than one section
+   * @param heading its heading on the overview
+   * @param isReturn false for another task that each agency completes, such as briefing staff
    * @param action the URL that chases are posted to
    * @param requestUrl the URL of the request form; empty if the user cannot ask more agencies
    * @param chaseAll the label of the button that chases all; empty unless several can be chased
@@ -28,8 +32,44 @@ public record ReturnsPage(
       String step,
       String caption,
       String heading,
+      boolean isReturn,
       List<ReturnRow> rows,
       String action,
       String requestUrl,
-      String chaseAll) {}
+      String chaseAll) {
+
+    /** Returns its heading on the Returns tab. */
+    public String title() {
+      if (!isReturn) {
+        return heading;
+      }
+      long received = rows.stream().filter(row -> row.status().isAnswered()).count();
+      return rows.isEmpty()
+          ? "Agency returns"
+          : received + " of " + Plural.count(rows.size(), "return") + " received";
+    }
+
+    public List<ReturnRow> outstanding() {
+      return rows.stream().filter(row -> !row.status().isAnswered() && !row.isClosed()).toList();
+    }
+
+    public List<ReturnRow> closed() {
+      return rows.stream().filter(ReturnRow::isClosed).toList();
+    }
+  }
+
+  /**
+   * A section with what only the Returns tab shows of it.
+   *
+   * @param open the return that is being read, if it is one of these
+   */
+  public record Group(
+      Section section,
+      List<ProposalCard> proposals,
+      List<Link> conflicts,
+      List<ReceivedLine> received,
+      List<ReturnCard> open) {}
+
+  /** A return in the list of those received. */
+  public record ReceivedLine(String name, String href, String summary, boolean open) {}
 }

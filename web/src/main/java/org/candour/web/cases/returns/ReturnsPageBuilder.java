@@ -7,27 +7,35 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.CaseReturns;
+import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.journal.AgencyEvent;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.text.NameComparator;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
 
 /**
- * Builds the Returns tab from the reviews that the user reads in full.
+ * Builds the table of each step's returns.
  *
  * @param respondents who can respond for each agency; empty outside the business unit
  * @param lastEmailed when each task was last emailed, by its code
@@ -39,58 +47,138 @@ public record ReturnsPageBuilder(
     boolean mailServer) {
   private static final int MAX_CONTACTS_SHOWN = 2;
 
-  ReturnsPage build(Optional<RequestConfirmation> confirmation) {
-    List<ReturnsPage.Section> sections = new ArrayList<>();
+  /**
+   * Builds the Returns tab from the reviews that the user reads in full.
+   *
+   * @param selected the return to open; if empty, the first of the latest step that has any
+   * @param page the page of its chronology
+   */
+  ReturnsPage build(
+      Optional<RequestConfirmation> confirmation,
+      List<FileView> files,
+      Optional<AgencyReturn> selected,
+      int page) {
+    CaseReturns returns = new CaseReturns(view, files);
+    List<ReturnsPage.Group> groups = new ArrayList<>();
+    Optional<AgencyReturn> open = selected.or(this::firstReceived);
     for (ReviewStatus review : view.assessment().reviews()) {
       if (view.reads(review.review())) {
         String current = RequestTarget.of(review, "").stepId();
         review.steps().stream()
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
             .filter(step -> step.step().id().equals(current) || hasBegun(step))
-            .forEach(step -> sections.add(section(review, step)));
+            .forEach(step -> groups.add(group(review, step, returns, open, page)));
       }
     }
     return new ReturnsPage(
         CaseHeader.of(view, ReturnUrls.TAB),
         confirmation.stream().toList(),
-        sections,
+        groups,
         view.caller().canChangeCases() && !mailServer,
         view.accessManagement().canManage() ? caseUrl() + "/access" : "");
+  }
+
+  private Optional<AgencyReturn> firstReceived() {
+    return view.assessment().reviews().stream()
+        .filter(review -> view.reads(review.review()))
+        .flatMap(review -> review.steps().stream().flatMap(step -> received(review, step).limit(1)))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Full returns come before nil returns. */
+  private Stream<AgencyReturn> received(ReviewStatus review, StepStatus step) {
+    return inOrder(review, step).filter(found -> found.status().isAnswered());
+  }
+
+  private Stream<AgencyReturn> inOrder(ReviewStatus review, StepStatus step) {
+    return AgencyReturn.of(review, step).stream()
+        .sorted(
+            Comparator.comparing(AgencyReturn::status)
+                .thenComparing(this::name, NameComparator.UK));
+  }
+
+  private ReturnsPage.Group group(
+      ReviewStatus review,
+      StepStatus step,
+      CaseReturns returns,
+      Optional<AgencyReturn> open,
+      int page) {
+    Predicate<AgencyReturn> isOpen =
+        found ->
+            open.map(shown -> ReturnUrls.of(view, shown))
+                .equals(Optional.of(ReturnUrls.of(view, found)));
+    List<ReceivedReturn> received =
+        received(review, step).flatMap(found -> returns.read(found).stream()).toList();
+    List<AgencyReturn> managed = inOrder(review, step).filter(this::canChange).toList();
+    return new ReturnsPage.Group(
+        section(review, step),
+        managed.stream()
+            .flatMap(this::pending)
+            .map(proposal -> ProposalCard.of(view, proposal))
+            .toList(),
+        managed.stream()
+            .flatMap(
+                owed ->
+                    people(owed).conflicted().stream()
+                        .map(
+                            person ->
+                                Link.to(
+                                    name(owed)
+                                        + " needs another contact: "
+                                        + person
+                                        + " has declared a conflict of interest",
+                                    ReturnUrls.of(view, owed) + "/change?do=contact")))
+            .toList(),
+        received.stream()
+            .map(
+                sent ->
+                    new ReturnsPage.ReceivedLine(
+                        sent.agencyName(),
+                        ReturnUrls.of(view, sent.of()),
+                        summary(sent),
+                        isOpen.test(sent.of())))
+            .toList(),
+        received.stream()
+            .filter(sent -> isOpen.test(sent.of()))
+            .map(sent -> ReturnCard.of(sent, ReturnUrls.of(view, sent.of()), page))
+            .toList());
+  }
+
+  private String summary(ReceivedReturn sent) {
+    List<String> parts = new ArrayList<>(List.of(brief(sent.entry().happened().day())));
+    int events = sent.answers().stream().mapToInt(answer -> answer.events().size()).sum();
+    if (sent.of().status() == AgencyReturn.Status.NIL_RETURN) {
+      parts.add("nil return");
+    }
+    if (events > 0) {
+      parts.add(Plural.count(events, "event"));
+    }
+    if (!sent.files().isEmpty()) {
+      parts.add(Plural.count(sent.files().size(), "file"));
+    }
+    return String.join(", ", parts);
   }
 
   private static boolean hasBegun(StepStatus step) {
     return step.state() == StepStatus.State.OPEN
         || !step.byAgency().isEmpty()
-        || (step.overtaken() && !step.agencies().isEmpty());
-  }
-
-  private LocalDate today() {
-    return LondonTime.dayOf(view.assessment().about());
-  }
-
-  private String caseUrl() {
-    return CaseHeader.url(view.caller(), view.reference());
+        || (step.isDone() && !step.agencies().isEmpty());
   }
 
   /** Builds the table of one step, which the case overview also shows. */
   public ReturnsPage.Section section(ReviewStatus review, StepStatus step) {
-    List<ReturnRow> rows =
-        step.agencies().stream()
-            .map(agency -> row(review, step, agency))
-            .sorted(
-                Comparator.comparing(ReturnRow::status)
-                    .thenComparing(ReturnRow::name, NameComparator.UK))
-            .toList();
+    List<ReturnRow> rows = inOrder(review, step).map(this::row).toList();
     long received = rows.stream().filter(row -> row.status().isAnswered()).count();
     boolean canAsk =
         view.caller().canChangeCases()
             && review.closed().isEmpty()
             && step.state() != StepStatus.State.NOT_ASKED;
-    boolean several = rows.stream().filter(row -> !row.chase().isEmpty()).count() > 1;
+    boolean several = rows.stream().filter(row -> !row.actions().chase().isEmpty()).count() > 1;
     return new ReturnsPage.Section(
         step.step().id(),
         review.type().name() + ": " + step.step().name(),
         heading(review, step.step(), received, rows.size()),
+        review.type().asksForReturn(step.step()),
         rows,
         ReturnUrls.request(view, review.review()),
         canAsk ? ReturnUrls.request(view, review.review(), step.step().id()) : "",
@@ -110,57 +198,82 @@ public record ReturnsPageBuilder(
     return followsDecision ? step.name() + count : "Agency returns" + count + " received";
   }
 
-  private ReturnRow row(ReviewStatus review, StepStatus step, String agency) {
-    String name = view.framework().register().agencyName(agency);
-    Respondents people = respondents.getOrDefault(agency, Respondents.NONE);
-    if (step.byAgency().containsKey(agency)) {
-      return answered(
-          review,
-          step,
-          agency,
-          name,
-          respondents.containsKey(agency) ? contacts(people) : List.of());
+  private ReturnRow row(AgencyReturn of) {
+    Optional<KnownEntry> closure = of.closure(journal());
+    Optional<KnownEntry> settled = of.submission(journal()).or(() -> closure);
+    Optional<LocalDate> asked =
+        pending(of).flatMap(proposal -> proposal.until().stream()).findFirst();
+    String note;
+    if (closure.isPresent()) {
+      note = ((ReturnEvent) closure.get().event()).text(ReturnEvent.REASON).orElse("");
+    } else if (of.status().isAnswered()) {
+      note = of.step().byAgency().getOrDefault(of.agency(), "");
+    } else {
+      note = asked.map(day -> "Asked for " + brief(day)).orElseGet(() -> lastContact(of));
     }
-    Optional<StepDeadline> due =
-        step.owedBy(Optional.of(agency)).due().stream()
-            .filter(deadline -> deadline.isOpen() && !deadline.target())
-            .min(StepDeadline.SOONEST);
-    boolean overdue =
-        due.filter(deadline -> deadline.state() == StepDeadline.State.OVERDUE).isPresent();
-    ReturnRow.Status status =
-        switch (step.state()) {
-          case OPEN -> overdue ? ReturnRow.Status.OVERDUE : ReturnRow.Status.OUTSTANDING;
-          case WAITS -> ReturnRow.Status.NOT_SENT;
-          default -> ReturnRow.Status.NOT_NEEDED;
-        };
-    boolean chaseable = view.caller().canChangeCases() && step.state() == StepStatus.State.OPEN;
-    boolean needsContact = needsContact(people, mailServer);
     return new ReturnRow(
-        agency,
-        name,
-        contacts(people),
-        status,
-        due.flatMap(StepDeadline::day)
-            .map(day -> CaseDates.due(day, today()))
-            .orElse(status == ReturnRow.Status.NOT_NEEDED ? "" : "No due date"),
-        lastContact(review, step, agency),
+        of.agency(),
+        name(of),
+        respondents.containsKey(of.agency()) || canChange(of) ? contacts(people(of)) : List.of(),
+        of.status(),
+        asked.isPresent(),
+        settled
+            .map(entry -> (closure.isPresent() ? "Closed " : "") + brief(entry.happened().day()))
+            .orElseGet(() -> due(of)),
+        note,
+        actions(of, closure));
+  }
+
+  private String due(AgencyReturn of) {
+    return of.deadline()
+        .flatMap(due -> due.late(view.assessment().about()))
+        .map(late -> late + " overdue")
+        .or(() -> of.dueDate().map(day -> CaseDates.due(day, today())))
+        .orElse(of.status().isOwed() ? "No due date" : "");
+  }
+
+  private ReturnRow.Actions actions(AgencyReturn of, Optional<KnownEntry> closure) {
+    String address = ReturnUrls.of(view, of);
+    if (!canChange(of)) {
+      return new ReturnRow.Actions(
+          of.status().isAnswered() ? address : "",
+          "",
+          "",
+          "",
+          "",
+          closure
+              .filter(entry -> view.caller().canChangeCases())
+              .map(entry -> caseUrl() + "/history/" + entry.sequence() + "/correct?field=withdrawn")
+              .orElse(""));
+    }
+    boolean needsContact = needsContact(people(of));
+    return new ReturnRow.Actions(
         "",
-        chaseable && !needsContact ? chaseLabel(overdue) : "",
-        chaseable && needsContact
-            ? ReturnUrls.chase(view, review.review(), step.step().id(), agency)
-            : "");
+        needsContact ? "" : chaseLabel(of),
+        needsContact ? address + "/change?do=contact" : "",
+        ReturnUrls.record(view, of),
+        address + "/change",
+        "");
+  }
+
+  private boolean canChange(AgencyReturn of) {
+    return view.caller().canChangeCases() && of.status().isOwed();
+  }
+
+  private Stream<ReturnProposal> pending(AgencyReturn of) {
+    return ReturnProposal.latest(of, journal()).stream().filter(ReturnProposal::isPending);
   }
 
   /** Without a mail server any contact will do, since they have to be telephoned anyway. */
-  static boolean needsContact(Respondents respondents, boolean mailServer) {
-    return mailServer ? !respondents.hasEmailContact() : ReturnRow.contacts(respondents).isEmpty();
+  private boolean needsContact(Respondents people) {
+    return mailServer ? !people.hasEmailContact() : ReturnRow.contacts(people).isEmpty();
   }
 
-  private String chaseLabel(boolean overdue) {
+  private String chaseLabel(AgencyReturn of) {
     if (!mailServer) {
       return "Record a chase";
     }
-    return overdue ? "Chase" : "Remind";
+    return of.status() == AgencyReturn.Status.NOT_RECEIVED ? "Chase" : "Remind";
   }
 
   private List<String> contacts(Respondents people) {
@@ -169,7 +282,10 @@ public record ReturnsPageBuilder(
     if (all.size() > shown.size()) {
       shown.add("and " + (all.size() - shown.size()) + " more");
     }
-    if (all.isEmpty() && view.caller().canManageCases()) {
+    people
+        .conflicted()
+        .forEach(person -> shown.add(person + " has declared a conflict of interest"));
+    if (shown.isEmpty()) {
       shown.add("No contact");
     }
     people
@@ -179,54 +295,48 @@ public record ReturnsPageBuilder(
     return shown;
   }
 
-  private ReturnRow answered(
-      ReviewStatus review, StepStatus step, String agency, String name, List<String> contacts) {
-    Optional<JournalEntry> entry =
-        view.history().stream()
-            .filter(
-                candidate ->
-                    candidate.event() instanceof ProgressEvent.StepDone done
-                        && done.review().equals(review.review())
-                        && done.step().equals(step.step().id())
-                        && done.agency().equals(Optional.of(agency)))
-            .reduce((earlier, later) -> later);
-    boolean nil =
-        entry
-            .flatMap(found -> ((ProgressEvent.StepDone) found.event()).answer())
-            .filter(((Step.Obligation) step.step())::needsNoDetails)
-            .isPresent();
-    return new ReturnRow(
-        agency,
-        name,
-        contacts,
-        nil ? ReturnRow.Status.NIL : ReturnRow.Status.RECEIVED,
-        entry.map(found -> CaseDates.brief(found.metadata().happened().day(), today())).orElse(""),
-        step.byAgency().getOrDefault(agency, ""),
-        entry
-            .filter(found -> !nil)
-            .map(found -> caseUrl() + "/history#entry-" + found.sequence())
-            .orElse(""),
-        "",
-        "");
-  }
-
-  private String lastContact(ReviewStatus review, StepStatus step, String agency) {
+  private String lastContact(AgencyReturn of) {
     Optional<String> chased =
         view.history().stream()
             .filter(
                 entry ->
                     entry.event() instanceof AgencyEvent.AgenciesAsked asked
                         && asked.again()
-                        && asked.review().equals(review.review())
-                        && asked.step().equals(step.step().id())
-                        && asked.agencies().contains(agency))
+                        && asked.review().equals(of.review().review())
+                        && asked.step().equals(of.duty().id())
+                        && asked.agencies().contains(of.agency()))
             .map(entry -> entry.metadata().recorded())
             .max(Comparator.naturalOrder())
-            .map(at -> "Chased " + CaseDates.brief(LondonTime.dayOf(at), today()));
+            .map(at -> "Chased " + brief(LondonTime.dayOf(at)));
     Optional<String> emailed =
         Optional.ofNullable(
-                lastEmailed.get(review.review() + "/" + step.step().id() + "/agency:" + agency))
-            .map(at -> "Last emailed " + CaseDates.brief(LondonTime.dayOf(at), today()));
+                lastEmailed.get(
+                    of.review().review() + "/" + of.duty().id() + "/agency:" + of.agency()))
+            .map(at -> "Last emailed " + brief(LondonTime.dayOf(at)));
     return Stream.concat(chased.stream(), emailed.stream()).collect(Collectors.joining(". "));
+  }
+
+  private Respondents people(AgencyReturn of) {
+    return respondents.getOrDefault(of.agency(), Respondents.NONE);
+  }
+
+  private String name(AgencyReturn of) {
+    return view.framework().register().agencyName(of.agency());
+  }
+
+  private Journal journal() {
+    return Journal.of(view.history());
+  }
+
+  private String brief(LocalDate day) {
+    return CaseDates.brief(day, today());
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(view.assessment().about());
+  }
+
+  private String caseUrl() {
+    return CaseHeader.url(view.caller(), view.reference());
   }
 }

@@ -2,18 +2,23 @@ package org.candour.web.cases.returns;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 
 /** Renders the Returns tab, which is also the answer to a request or a chase. */
 @ApplicationScoped
@@ -27,10 +32,35 @@ public class ReturnsTab {
     return email.hasServer() && !SandboxId.isSandbox(caller.user().partnership());
   }
 
-  Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {
+  /** Shows the tab as it is after a command, under what the command did. */
+  Response confirm(
+      TenantUser user, String reference, Function<CaseView, RequestConfirmation> confirmation) {
+    CaseReturns returns = open(user, reference);
+    return FormFlow.of(
+            form ->
+                page(
+                    returns,
+                    Optional.of(confirmation.apply(returns.view())),
+                    Optional.empty(),
+                    1,
+                    ""))
+        .show();
+  }
+
+  CaseReturns open(TenantUser user, String reference) {
+    return returnService.all(user, reference).orElseThrow(NotFoundException::new);
+  }
+
+  FormPage page(
+      CaseReturns returns,
+      Optional<RequestConfirmation> confirmation,
+      Optional<AgencyReturn> selected,
+      int page,
+      String banner) {
+    CaseView view = returns.view();
     TenantUser user = view.caller().user();
     boolean manages = view.caller().canManageCases();
-    return PageResponses.show(
+    return new FormPage(
         "returns/returns.vm",
         CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
         new ReturnsPageBuilder(
@@ -38,6 +68,6 @@ public class ReturnsTab {
                 manages ? returnRequestService.respondents(user, view.reference()) : Map.of(),
                 manages ? returnService.lastEmailed(user, view.reference()) : Map.of(),
                 sendsEmail(view.caller()))
-            .build(confirmation));
+            .build(confirmation, returns.files(), selected, page));
   }
 }

@@ -10,16 +10,22 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Pager;
 
-/** Shows the chronology submitted with an entry, to any user who may read that entry. */
+/**
+ * Shows the chronology submitted with an entry, to any user who may read that entry. That of a
+ * current return is shown with the return instead.
+ */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")
 @Controller
 @RequestScoped
@@ -44,6 +50,23 @@ public class SentChronologyController extends AbstractController {
     String address = CaseHeader.url(view.caller(), reference);
     if (!view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(address + "/declare");
+    }
+    Optional<AgencyReturn> agencyReturn =
+        AgencyReturn.in(view.assessment()).stream()
+            .filter(
+                found ->
+                    !found.review().type().isOfCase()
+                        && found
+                            .submission(Journal.of(view.history()))
+                            .filter(sent -> sent.sequence() == sequence)
+                            .isPresent())
+            .findFirst()
+            .filter(
+                found ->
+                    view.reads(found.review().review())
+                        || view.caller().agencies().contains(found.agency()));
+    if (agencyReturn.isPresent()) {
+      return PageResponses.redirectTo(ReturnUrls.of(view, agencyReturn.get()));
     }
     return SentChronology.at(view, sequence)
         .map(

@@ -23,7 +23,7 @@ public class SentChronologyDownload extends AbstractController {
   @GET
   @Heavy
   public Response workbook(@PathParam("place") long sequence) {
-    CaseView view = openCase(ReadKind.HISTORY);
+    CaseView view = openCase(ReadKind.HISTORY).withoutRestricted();
     return SentChronology.at(view, sequence)
         .filter(sentChronology -> view.toDeclare().isEmpty())
         .map(

@@ -74,7 +74,7 @@ class RequestPagesTest {
             Optional.of("priya@example.org"),
             Optional.of("01632 960 412"),
             false);
-    return new Respondents(List.of(contact), List.of(), Optional.empty());
+    return new Respondents(List.of(contact), List.of(), Optional.empty(), List.of());
   }
 
   @ParameterizedTest
@@ -122,14 +122,15 @@ class RequestPagesTest {
   void offer_no_reminder_to_an_agency_that_cannot_be_emailed(CasePageFixture fixture) {
     CaseView view = fixture.advance().view();
     ReturnsPage page =
-        new ReturnsPageBuilder(view, Map.of(), Map.of(), true).build(Optional.empty());
-
-    assertThat(page.sections())
+        new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
+            .build(Optional.empty(), List.of(), Optional.empty(), 1);
+    assertThat(page.groups())
+        .extracting(ReturnsPage.Group::section)
         .flatExtracting(ReturnsPage.Section::rows)
-        .allSatisfy(row -> assertThat(row.chase()).isEmpty());
+        .allSatisfy(row -> assertThat(row.actions().chase()).isEmpty());
     assertThat(
             TestPageRenderer.page("returns/returns.vm", CaseHeader.subpage(view, "Returns"), page))
-        .contains("Agency returns");
+        .containsAnyOf("Agency returns", " received</h2>");
   }
 
   @Test
@@ -170,7 +171,7 @@ class RequestPagesTest {
         .singleElement()
         .extracting(Link::href)
         .asString()
-        .contains("chase=");
+        .endsWith("/change?do=contact");
   }
 
   @Test

@@ -60,7 +60,10 @@ class ReturnApprovalPagesTest {
             plain.files(),
             plain.documents(),
             plain.sent(),
-            plain.withdrawable());
+            plain.withdrawable(),
+            plain.received(),
+            plain.options(),
+            plain.restricted());
     FormPage page = new FormPage("returns/return.vm", CaseHeader.subpage(view, "Answer"), shown);
     return TestPageRenderer.html(
         FormFlow.of(form -> page).show(TestPageRenderer.formData("manager", "pat")));

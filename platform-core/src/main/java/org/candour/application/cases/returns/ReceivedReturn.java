@@ -1,0 +1,176 @@
+package org.candour.application.cases.returns;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * A return that has been sent, as one user may read it.
+ *
+ * @param answers the questions that were answered, in the framework's order
+ */
+public record ReceivedReturn(
+    CaseView view, AgencyReturn of, KnownEntry entry, List<Answer> answers, List<FileView> files) {
+
+  public ReceivedReturn {
+    answers = List.copyOf(answers);
+    files = List.copyOf(files);
+  }
+
+  /**
+   * A question and its answer.
+   *
+   * @param value empty if it is restricted and the user may not read it
+   */
+  public record Answer(Field field, Optional<Value> value, boolean restricted) {
+    public String label() {
+      return field.label() + (restricted ? RestrictedContent.LABEL : "");
+    }
+
+    public String text() {
+      return value.map(field::displayText).orElse("The agency has restricted this answer.");
+    }
+
+    /** Returns the entries of a chronology, earliest first; none for any other answer. */
+    public List<Map<String, Value>> events() {
+      return field.kind() == FieldKind.CHRONOLOGY
+              && value.map(Value::open).orElse(null) instanceof Value.Rows rows
+          ? Chronology.sorted(rows.rows()).rows()
+          : List.of();
+    }
+
+    /** Returns a chronology as text, with a column for each of its parts. */
+    public Passage.Table table() {
+      List<Field> columns = field.parts().stream().map(GroupSubfield::field).toList();
+      return new Passage.Table(
+          label(),
+          columns.stream().map(Field::label).toList(),
+          events().stream()
+              .map(
+                  event ->
+                      columns.stream()
+                          .map(
+                              column ->
+                                  Optional.ofNullable(event.get(column.id()))
+                                      .map(column::displayText)
+                                      .orElse(""))
+                          .toList())
+              .toList());
+    }
+  }
+
+  /**
+   * Reads a return; empty if it has not been sent.
+   *
+   * @param files the case's files that the user may see
+   */
+  public static Optional<ReceivedReturn> of(CaseView view, AgencyReturn of, List<FileView> files) {
+    Journal journal = Journal.of(view.history());
+    Set<Long> attached =
+        of.entries(journal)
+            .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
+            .map(KnownEntry::sequence)
+            .collect(Collectors.toSet());
+    return of.submission(journal)
+        .map(
+            entry ->
+                new ReceivedReturn(
+                    view,
+                    of,
+                    entry,
+                    answers(view, of, entry),
+                    files.stream()
+                        .filter(file -> attached.contains(file.sequence()))
+                        .sorted(Comparator.comparingLong(FileView::sequence))
+                        .toList()));
+  }
+
+  private static List<Answer> answers(CaseView view, AgencyReturn of, KnownEntry entry) {
+    RestrictedContent restricted = RestrictedContent.in(view.history());
+    boolean partlyHidden = view.redacted().contains(entry.sequence());
+    Map<String, Field> fields = new LinkedHashMap<>();
+    of.duty()
+        .questions()
+        .forEach(question -> fields.putIfAbsent(question.field().id(), question.field()));
+    // The reason for a departure, and questions that a later version of the policy dropped
+    view.formatter().fields(entry.entry()).forEach(field -> fields.putIfAbsent(field.id(), field));
+    return fields.values().stream()
+        .map(
+            field ->
+                new Answer(
+                    field,
+                    Optional.ofNullable(entry.event().answers().get(field.id())),
+                    restricted.covers(entry.sequence(), field.id())))
+        .filter(answer -> answer.value().isPresent() || (answer.restricted() && partlyHidden))
+        .toList();
+  }
+
+  public String agencyName() {
+    return FrameworkNames.agency(view.framework(), of.agency());
+  }
+
+  /** Returns the type of return that the agency chose; empty if the policy lists none. */
+  public String response() {
+    return of.duty().answers().isEmpty() ? "" : of.step().byAgency().getOrDefault(of.agency(), "");
+  }
+
+  /** Whether the policy keeps the whole return from the user. */
+  public boolean isWithheld() {
+    return view.redacted().contains(entry.sequence())
+        && of.step().byAgency().getOrDefault(of.agency(), "").isEmpty();
+  }
+
+  /** Says who sent it and when. */
+  public String provenance() {
+    EntryMetadata metadata = entry.entry().metadata();
+    String name = PersonNames.nameOf(view.names(), metadata.by().person());
+    String day = LondonTime.format(entry.happened().day());
+    return metadata.basis() == EntryBasis.REPORT
+        ? "Received on " + day + " and recorded by " + name + "."
+        : "Sent by " + name + " on " + day + ".";
+  }
+
+  /** Returns a copy to download, which leaves out whatever is restricted. */
+  public GeneratedPaper paper() {
+    ReceivedReturn shareable = of(view.withoutRestricted(), of, files).orElseThrow();
+    List<Passage> passages = new ArrayList<>(List.of(new Passage.Words(provenance())));
+    if (!response().isEmpty()) {
+      passages.add(new Passage.Words(response()));
+    }
+    shareable
+        .answers()
+        .forEach(
+            answer ->
+                passages.add(
+                    answer.events().isEmpty()
+                        ? new Passage.Answer(answer.label(), answer.text())
+                        : answer.table()));
+    shareable.files().forEach(file -> passages.add(new Passage.Answer("Attached", file.name())));
+    return new GeneratedPaper(
+        "Return from " + agencyName() + ", " + view.reference(), "OFFICIAL-SENSITIVE", passages);
+  }
+}

@@ -1,0 +1,264 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.ReturnProposal;
+import org.candour.engine.participants.ContactConflict;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Emails about changes to a request for a return: proposals and conflicts of interest to the
+ * business unit, its answers to the proposer, and a corrected name or date of birth to the agencies
+ * that were asked.
+ */
+public final class ReturnNotifier {
+  private static final String KEY_PREFIX = "return-change#";
+
+  private ReturnNotifier() {}
+
+  private record UpdatedCase(String caseId, List<JournalEntry> journal, Assessment after) {}
+
+  /** Queues the emails that new entries in a case cause. */
+  public static void enqueue(
+      CommandContext context,
+      String caseId,
+      List<JournalEntry> appended,
+      List<JournalEntry> journal,
+      Assessment after) {
+    UpdatedCase update = new UpdatedCase(caseId, journal, after);
+    for (JournalEntry entry : appended) {
+      List<PersonId> people =
+          recipients(context, update, entry)
+              .filter(person -> !person.equals(context.person()))
+              .toList();
+      MailEnqueuer.of(context.request())
+          .enqueue(people, MailKind.YOURS, update.caseId(), KEY_PREFIX + entry.sequence(), "once");
+    }
+  }
+
+  /** Sends an outstanding request to the agency's new contact. */
+  public static void sendRequest(
+      MailEnqueuer mail, RequestContext.OpenedCase opened, AgencyReturn owed, PersonId contact) {
+    PendingTask.in(opened.assessment()).stream()
+        .filter(
+            task ->
+                task.review().equals(owed.review().review())
+                    && task.step().equals(owed.duty().id()))
+        .filter(
+            task ->
+                task.owner() instanceof Owner.OfAgency owner
+                    && owner.agency().equals(owed.agency()))
+        .forEach(
+            task ->
+                mail.enqueue(
+                    List.of(contact),
+                    MailKind.YOURS,
+                    opened.row().id(),
+                    task.code(),
+                    "contact-" + opened.journal().entries().size()));
+  }
+
+  private static Stream<PersonId> recipients(
+      CommandContext context, UpdatedCase update, JournalEntry entry) {
+    JournalEvent event = entry.event();
+    if (event instanceof ReturnEvent.MoreTimeAsked
+        || event instanceof ReturnEvent.ColleagueProposed
+        || event instanceof AccessEvent.ConflictDeclared) {
+      return authority(context).businessUnitMembers().stream()
+          .filter(
+              person ->
+                  !(event instanceof AccessEvent.ConflictDeclared declared)
+                      || conflictOf(
+                              declared,
+                              context.data().asCaseFile(update.caseId(), update.journal()),
+                              update.after())
+                          .isPresent());
+    }
+    if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
+      return Journal.of(update.journal()).find(answered.place()).stream()
+          .map(proposal -> proposal.entry().metadata().by().person());
+    }
+    boolean changesFacts =
+        event instanceof CorrectionEvent.Corrected || event instanceof ReviewEvent.FactsRecorded;
+    return changesFacts ? searchedWithWrongDetails(context, update, entry) : Stream.empty();
+  }
+
+  /** The people of every agency that was asked, if this entry replaced a name or date of birth. */
+  private static Stream<PersonId> searchedWithWrongDetails(
+      CommandContext context, UpdatedCase update, JournalEntry entry) {
+    List<String> asked =
+        AgencyReturn.in(update.after()).stream()
+            .filter(found -> found.status().isOwed() || found.status().isAnswered())
+            .map(AgencyReturn::agency)
+            .distinct()
+            .toList();
+    if (asked.isEmpty() || !replacesIdentity(context, update, entry.sequence())) {
+      return Stream.empty();
+    }
+    Authority authority = authority(context);
+    Function<PersonId, AccessDecision> access =
+        Engine.accessChecker(
+            context.data().asCaseFile(update.caseId(), update.journal()), update.after());
+    return MailEnqueuer.of(context.request()).reachablePeople().stream()
+        .filter(person -> authority.partnershipWidePost(person).isEmpty())
+        .filter(person -> asked.stream().anyMatch(agency -> authority.represents(person, agency)))
+        .filter(person -> access.apply(person).open());
+  }
+
+  private static boolean replacesIdentity(
+      CommandContext context, UpdatedCase update, long sequence) {
+    CaseSubject before = subjectAt(context, update, sequence - 1);
+    CaseSubject after = subjectAt(context, update, sequence);
+    return !after.names().containsAll(before.names())
+        || (before.born().isPresent() && !before.born().equals(after.born()));
+  }
+
+  private static CaseSubject subjectAt(CommandContext context, UpdatedCase update, long sequence) {
+    CaseFile then =
+        context.data().asCaseFile(update.caseId(), update.journal().subList(0, (int) sequence));
+    return CaseSubject.of(new CaseJournalIndex(Instant.MAX, then).facts());
+  }
+
+  private static Optional<ContactConflict> conflictOf(
+      AccessEvent.ConflictDeclared declared, CaseFile caseFile, Assessment assessment) {
+    return ContactConflict.in(caseFile, assessment).stream()
+        .filter(conflict -> conflict.person().equals(declared.person()))
+        .findFirst();
+  }
+
+  private static Authority authority(CommandContext context) {
+    return Authority.at(context.now(), context.data().history(), context.data().appointments());
+  }
+
+  static boolean handles(String about) {
+    return about.startsWith(KEY_PREFIX);
+  }
+
+  /** Returns empty if the entry was withdrawn, or there is no longer anything to decide. */
+  static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
+    long sequence = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
+    return loaded
+        .caseFile()
+        .journal()
+        .find(sequence)
+        .filter(KnownEntry::isActive)
+        .flatMap(entry -> render(entry, reference, loaded));
+  }
+
+  private static Optional<MailItem> render(KnownEntry entry, String reference, LoadedCase loaded) {
+    if (entry.event() instanceof ReturnEvent.ReturnProposalAnswered answered) {
+      return AgencyReturn.find(
+              loaded.assessment(), answered.review(), answered.step(), answered.agency())
+          .filter(owed -> owed.status().isOwed())
+          .map(owed -> answer(answered, owed, reference, loaded));
+    }
+    if (entry.event() instanceof ReturnEvent) {
+      return ReturnProposal.pendingIn(loaded.assessment(), loaded.caseFile().journal()).stream()
+          .filter(proposal -> proposal.sequence() == entry.sequence())
+          .findFirst()
+          .map(proposal -> proposal(proposal, reference));
+    }
+    if (entry.event() instanceof AccessEvent.ConflictDeclared declared) {
+      return conflictOf(declared, loaded.caseFile(), loaded.assessment())
+          .map(
+              conflict ->
+                  MailItem.of(
+                      MailKind.YOURS,
+                      "Action needed: Name another contact for a return (" + reference + ")",
+                      "An agency’s contact has declared a conflict of interest in case "
+                          + reference
+                          + ", and can no longer send its return.",
+                      MailItem.Link.to("Name another contact", "cases", reference, "returns")));
+    }
+    return Optional.of(
+        MailItem.of(
+            MailKind.YOURS,
+            "Action needed: Search your records again (" + reference + ")",
+            "We have corrected the name or date of birth in our information request for case "
+                + reference
+                + ". Please search your records again, even if you have sent a return or a nil return.",
+            MailItem.Link.to("See the corrected details", "cases", reference),
+            "If this changes your reply, please tell us straight away."));
+  }
+
+  private static MailItem proposal(ReturnProposal proposal, String reference) {
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: "
+            + (proposal.until().isPresent()
+                ? "Answer a request for more time"
+                : "Agree or decline a new contact")
+            + " ("
+            + reference
+            + ")",
+        proposal
+                .until()
+                .map(
+                    day ->
+                        "An agency asks for until " + MailDates.full(day) + " to send its return")
+                .orElse("An agency proposes a colleague to send its return")
+            + " for case "
+            + reference
+            + ".",
+        MailItem.Link.to("Agree or decline", "cases", reference, "returns"));
+  }
+
+  private static MailItem answer(
+      ReturnEvent.ReturnProposalAnswered answered,
+      AgencyReturn owed,
+      String reference,
+      LoadedCase loaded) {
+    boolean moreTime =
+        loaded
+            .caseFile()
+            .journal()
+            .find(answered.place())
+            .filter(proposal -> proposal.event() instanceof ReturnEvent.MoreTimeAsked)
+            .isPresent();
+    String request =
+        moreTime ? "request for more time" : "request to pass the return to a colleague";
+    String outcome = answered.agreed() ? "agreed" : "declined";
+    return MailItem.of(
+        MailKind.YOURS,
+        "Your " + request + " has been " + outcome + " (" + reference + ")",
+        "We have "
+            + outcome
+            + " your "
+            + request
+            + "."
+            + owed.dueDate().map(day -> " The due date is " + MailDates.full(day) + ".").orElse(""),
+        MailItem.Link.to(
+            answered.agreed() ? "Open the return" : "Read our reason and continue your return",
+            "cases",
+            reference,
+            "reviews",
+            answered.review(),
+            "steps",
+            answered.step(),
+            "return"));
+  }
+}

@@ -1,0 +1,153 @@
+package org.candour.engine.cases;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.ReturnProposal;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates closing a return, restricting parts of it, and its agency's proposals. */
+record ReturnEventValidator(CaseContext context, ValidationResult result) {
+
+  void validate(ReturnEvent event) {
+    Optional<AgencyReturn> found =
+        AgencyReturn.find(context.assessment(), event.review(), event.step(), event.agency());
+    if (!hasAuthority(event)) {
+      return;
+    }
+    if (found.isEmpty()) {
+      result.addViolation(
+          Reason.integrity("agency", "That agency has not been asked for this return."));
+    } else if (event instanceof ReturnEvent.ReturnRestricted restricted) {
+      validateRestriction(restricted, found.get());
+    } else if (!found.get().status().isOwed()) {
+      result.addViolation(
+          Reason.integrity("agency", "This return is not outstanding.")
+              .withRemedy("Reload the page. It may have been sent or closed."));
+    } else {
+      validateChange(event, found.get());
+    }
+  }
+
+  private boolean hasAuthority(ReturnEvent event) {
+    boolean unit = context.isBusinessUnit();
+    boolean agency = context.worksFor(event.agency());
+    Optional<String> refusal;
+    if (event instanceof ReturnEvent.ReturnClosed
+        || event instanceof ReturnEvent.ReturnProposalAnswered) {
+      refusal =
+          Optional.of("Only the business unit can close a return or answer a proposal.")
+              .filter(text -> !unit);
+    } else if (event instanceof ReturnEvent.ReturnRestricted) {
+      refusal =
+          Optional.of("Only the agency or the business unit can restrict a return.")
+              .filter(text -> !unit && !agency);
+    } else {
+      refusal =
+          Optional.of("Only the agency that owes the return can ask for this.")
+              .filter(text -> unit || !agency);
+    }
+    result.addViolation(refusal.map(Reason::authority));
+    return refusal.isEmpty();
+  }
+
+  private void validateChange(ReturnEvent event, AgencyReturn owed) {
+    if (event instanceof ReturnEvent.ReturnClosed) {
+      requireReason(event, "Enter why you are closing this request.");
+    } else if (event instanceof ReturnEvent.MoreTimeAsked asked) {
+      validateDate(asked.until(), owed);
+      requireReason(event, "Enter why you need more time.");
+    } else if (event instanceof ReturnEvent.ColleagueProposed proposed) {
+      validateColleague(proposed);
+    } else if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
+      validateAnswer(answered, owed);
+    }
+  }
+
+  private void requireReason(ReturnEvent event, String ifMissing) {
+    result.addViolation(NarrativeCheck.required(event.answers(), ReturnEvent.REASON, ifMissing));
+  }
+
+  private void validateDate(LocalDate until, AgencyReturn owed) {
+    Optional<LocalDate> due = owed.dueDate();
+    if (due.isEmpty()) {
+      result.addViolation(
+          Reason.integrity("until", "This return has no due date, so you do not need more time."));
+    } else if (until.isBefore(context.authority().day())) {
+      result.addViolation(Reason.input("until", "Enter today’s date or a later one."));
+    } else if (!until.isAfter(due.get())) {
+      result.addViolation(
+          Reason.input(
+              "until",
+              "Enter a date after " + LondonTime.format(due.get()) + ", when the return is due."));
+    }
+  }
+
+  private void validateColleague(ReturnEvent.ColleagueProposed proposed) {
+    result.addViolation(
+        NarrativeCheck.required(
+            proposed.answers(),
+            ReturnEvent.ColleagueProposed.COLLEAGUE,
+            "Enter your colleague’s name."));
+    result.addViolation(
+        NarrativeCheck.required(
+            proposed.answers(),
+            ReturnEvent.ColleagueProposed.EMAIL,
+            "Enter your colleague’s work email address."));
+    Stream.of(ReturnEvent.ColleagueProposed.COLLEAGUE, ReturnEvent.ColleagueProposed.TELEPHONE)
+        .filter(
+            key ->
+                proposed
+                    .text(key)
+                    .filter(text -> TextInput.length(text) > FieldKind.LONGEST_TEXT)
+                    .isPresent())
+        .forEach(
+            key ->
+                result.addViolation(
+                    Reason.input(
+                        key, "Enter " + FieldKind.LONGEST_TEXT + " characters or fewer.")));
+    result.addViolation(NarrativeCheck.optional(proposed.answers(), ReturnEvent.REASON));
+  }
+
+  private void validateAnswer(ReturnEvent.ReturnProposalAnswered answered, AgencyReturn owed) {
+    if (ReturnProposal.latest(owed, context.caseFile().journal()).stream()
+        .noneMatch(proposal -> proposal.sequence() == answered.place() && proposal.isPending())) {
+      result.addViolation(
+          Reason.integrity("place", "This request is not waiting for an answer.")
+              .withRemedy("Reload the page. It may have been answered or changed."));
+    }
+    if (answered.agreed()) {
+      result.addViolation(NarrativeCheck.optional(answered.answers(), ReturnEvent.REASON));
+    } else {
+      requireReason(answered, "Enter why you are declining.");
+    }
+  }
+
+  private void validateRestriction(ReturnEvent.ReturnRestricted restricted, AgencyReturn of) {
+    if (!of.restrictableQuestions().stream()
+        .map(Field::id)
+        .toList()
+        .containsAll(restricted.questions())) {
+      result.addViolation(
+          Reason.input("questions", "Select only answers that can be restricted in this return."));
+    }
+    List<Long> files =
+        of.entries(context.caseFile().journal())
+            .filter(known -> known.event().attachedFile().isPresent())
+            .map(KnownEntry::sequence)
+            .toList();
+    if (!files.containsAll(restricted.files())) {
+      result.addViolation(
+          Reason.input("files", "Select only files that are attached to this return."));
+    }
+  }
+}

@@ -1,0 +1,295 @@
+package org.candour.application.people.organisations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.application.people.organisations.DirectoryFixture.contact;
+import static org.candour.application.people.organisations.DirectoryFixture.done;
+import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.Respondents;
+import org.candour.application.cases.returns.ReturnChangeService;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.ReturnProposal;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.ReturnPeriod;
+import org.candour.engine.validation.Journal;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Changing the request to one agency")
+class ReturnChangesTest {
+  private static final String REVIEW = "review-1";
+  private static final String STEP = "returns";
+  private static final LocalDate TODAY = LondonTime.dayOf(TestStore.NOW);
+
+  /** A case in which Jo's school has been asked for a return, and has been emailed. */
+  private record Asked(DirectoryFixture unit, String reference, String school) {
+    static Asked on(TestStore db) {
+      DirectoryFixture unit = DirectoryFixture.on(db);
+      done(
+          unit.casework()
+              .people()
+              .execute(
+                  unit.user("ann"),
+                  new PersonCommand.NamePerson(
+                      new PersonId("ann"), "Ann Carter", Optional.of("ann@council.example")),
+                  CommandOptions.now()));
+      String school = unit.addSchool("Mill School", "jo");
+      String reference = unit.refer("ann", "council");
+      done(
+          unit.casework()
+              .returnRequests()
+              .execute(
+                  unit.user("ann"),
+                  reference,
+                  new ReturnRequestCommand.RequestReturns(
+                      REVIEW,
+                      STEP,
+                      Set.of(school),
+                      List.of(),
+                      Map.of(),
+                      Map.of(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Map.of(),
+                      new ReturnPeriod(Optional.of(TODAY.minusYears(1)), Optional.empty())
+                          .answers(),
+                      true),
+                  CommandOptions.now()));
+      unit.mails();
+      return new Asked(unit, reference, school);
+    }
+
+    Outcome<Optional<ReturnChangeService.NamedContact>> by(
+        String person, ReturnChangeCommand command) {
+      return unit.casework()
+          .returnChanges()
+          .execute(unit.user(person), reference, command, CommandOptions.now());
+    }
+
+    CaseView view() {
+      return unit.casework().cases().view(unit.user("ann"), reference).orElseThrow();
+    }
+
+    AgencyReturn owed() {
+      return AgencyReturn.find(view().assessment(), REVIEW, STEP, school).orElseThrow();
+    }
+
+    List<ReturnProposal> pending() {
+      return ReturnProposal.pendingIn(view().assessment(), view().history());
+    }
+
+    Optional<ReturnView> formOf(String person) {
+      return unit.casework()
+          .returns()
+          .view(unit.user(person), new ReturnLocator(reference, REVIEW, STEP, school));
+    }
+
+    ReturnChangeCommand answer(boolean agree, String reason) {
+      return new ReturnChangeCommand.AnswerReturnProposal(
+          REVIEW,
+          STEP,
+          school,
+          pending().get(0).sequence(),
+          agree,
+          Optional.empty(),
+          reason,
+          false);
+    }
+
+    void assertMailed(String address, String subject) {
+      assertThat(unit.mails())
+          .extracting(RenderedMail::address, RenderedMail::subject)
+          .containsExactly(tuple(address, subject + " (" + reference + ")"));
+    }
+  }
+
+  @Test
+  void more_time_is_asked_of_the_business_unit_and_moves_the_date_only_when_agreed(TestStore db) {
+    Asked asked = Asked.on(db);
+    LocalDate due = asked.owed().dueDate().orElseThrow().minusDays(2);
+    done(
+        asked.by(
+            "ann",
+            new ReturnChangeCommand.ChangeReturnDueDate(
+                REVIEW, STEP, asked.school(), due, "The panel meets early.")));
+    ReturnChangeCommand ask =
+        new ReturnChangeCommand.AskForMoreTime(
+            REVIEW, STEP, asked.school(), due.plusDays(2), "The teacher is away.");
+    assertThat(
+            refusedFields(
+                asked.by(
+                    "jo",
+                    new ReturnChangeCommand.AskForMoreTime(REVIEW, STEP, asked.school(), due, ""))))
+        .containsExactly("until", ReturnEvent.REASON);
+
+    done(asked.by("jo", ask));
+    asked.assertMailed("ann@council.example", "Action needed: Answer a request for more time");
+    assertThat(asked.by("jo", asked.answer(true, ""))).isInstanceOf(Outcome.Refused.class);
+    assertThat(refusedFields(asked.by("ann", asked.answer(false, ""))))
+        .containsExactly(ReturnEvent.REASON);
+    done(asked.by("ann", asked.answer(false, "The pack goes out first.")));
+    asked.assertMailed("jo@school.example", "Your request for more time has been declined");
+    assertThat(asked.owed().dueDate()).contains(due);
+
+    done(asked.by("jo", ask));
+    done(asked.by("ann", asked.answer(true, "")));
+    asked.assertMailed("jo@school.example", "Your request for more time has been agreed");
+    assertThat(asked.owed().dueDate()).contains(due.plusDays(2));
+    assertThat(asked.pending()).isEmpty();
+
+    // Only the panel's chair may go past the policy's deadline.
+    done(
+        asked.by(
+            "jo",
+            new ReturnChangeCommand.AskForMoreTime(
+                REVIEW, STEP, asked.school(), due.plusDays(9), "Still away.")));
+    assertThat(asked.by("ann", asked.answer(true, ""))).isInstanceOf(Outcome.Refused.class);
+    assertThat(asked.pending()).hasSize(1);
+  }
+
+  @Test
+  void a_proposed_colleague_without_an_account_is_the_contact_once_they_accept(TestStore db) {
+    Asked asked = Asked.on(db);
+    done(
+        asked.by(
+            "ann",
+            new ReturnChangeCommand.ChangeReturnContact(
+                REVIEW,
+                STEP,
+                asked.school(),
+                Optional.of(new PersonId("jo")),
+                Optional.empty(),
+                true)));
+    done(
+        asked.by(
+            "jo",
+            new ReturnChangeCommand.ProposeColleague(
+                REVIEW, STEP, asked.school(), contact("sam"), "")));
+    assertThat(asked.unit().directory().contactsOf(asked.school())).hasSize(1);
+
+    asked
+        .unit()
+        .accept(
+            "sam",
+            done(asked.by("ann", asked.answer(true, ""))).orElseThrow().link().orElseThrow());
+
+    assertThat(asked.formOf("sam").orElseThrow().period().from()).contains(TODAY.minusYears(1));
+    assertThat(
+            AccessRecord.of(Journal.of(asked.view().history()))
+                .representativesOf(asked.school())
+                .contact())
+        .contains(new PersonId("sam"));
+    assertThat(asked.formOf("jo")).isPresent();
+  }
+
+  @Test
+  void a_contacts_conflict_of_interest_asks_the_business_unit_for_another(TestStore db) {
+    Asked asked = Asked.on(db);
+    done(
+        asked
+            .unit()
+            .casework()
+            .access()
+            .execute(
+                asked.unit().user("jo"),
+                asked.reference(),
+                new AccessCommand.DeclareConflict(new PersonId("jo"), "A neighbour."),
+                CommandOptions.now()));
+    Supplier<List<String>> conflicted =
+        () ->
+            asked
+                .unit()
+                .casework()
+                .returnRequests()
+                .respondents(asked.unit().user("ann"), asked.reference())
+                .getOrDefault(asked.school(), Respondents.NONE)
+                .conflicted();
+
+    asked.assertMailed("ann@council.example", "Action needed: Name another contact for a return");
+    assertThat(conflicted.get()).containsExactly("jo");
+
+    done(
+        asked.by(
+            "ann",
+            new ReturnChangeCommand.ChangeReturnContact(
+                REVIEW,
+                STEP,
+                asked.school(),
+                Optional.empty(),
+                Optional.of(contact("sam")),
+                true)));
+    assertThat(conflicted.get()).isEmpty();
+  }
+
+  @Test
+  void only_the_business_unit_records_a_nil_return_given_by_telephone(TestStore db) {
+    Asked asked = Asked.on(db);
+    ReturnChangeCommand nil =
+        new ReturnChangeCommand.RecordNilReturn(
+            REVIEW,
+            STEP,
+            asked.school(),
+            asked.owed().nilResponses().get(0).id(),
+            "Jo, head teacher");
+
+    assertThat(asked.by("jo", nil)).isInstanceOf(Outcome.Refused.class);
+    done(asked.by("ann", nil));
+
+    assertThat(asked.owed().status()).isEqualTo(AgencyReturn.Status.NIL_RETURN);
+    assertThat(
+            refusedFields(
+                asked.by(
+                    "ann",
+                    new ReturnChangeCommand.CloseReturn(
+                        REVIEW, STEP, asked.school(), "Too late."))))
+        .containsExactly("agency");
+  }
+
+  @Test
+  void agencies_are_told_to_search_again_when_a_name_is_replaced_but_not_when_it_is_added(
+      TestStore db) {
+    Asked asked = Asked.on(db);
+    CaseView named =
+        asked
+            .unit()
+            .onCase(
+                asked.reference(),
+                new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Robin Ash"))));
+    assertThat(asked.unit().mails()).isEmpty();
+
+    asked
+        .unit()
+        .onCase(
+            asked.reference(),
+            new CorrectionCommand.Correct(
+                named.history().size(), "name", new Value.Text("Robin Nash")));
+
+    asked.assertMailed("jo@school.example", "Action needed: Search your records again");
+  }
+}

@@ -1,0 +1,76 @@
+package org.candour.web.cases.returns;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.function.Supplier;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ReturnChangeService;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.people.InvitationLinkPage;
+
+/** A request about one agency's return, below that return's address. */
+public abstract class AbstractReturnController extends AbstractController {
+  /** The path of a return. */
+  static final String PATH = "p/{partnership}/cases/{reference}/returns/{review}/{step}/{agency}";
+
+  @Inject ReturnChangeService changes;
+  @Inject ReturnsTab tab;
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  HttpServletRequest request;
+
+  @PathParam("review")
+  String review = "";
+
+  @PathParam("step")
+  String step = "";
+
+  @PathParam("agency")
+  String agency = "";
+
+  /** Returns the return, or responds 404 if the user does not know of it. */
+  AgencyReturn find(CaseView view) {
+    return AgencyReturn.find(view.assessment(), review, step, agency)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  /** Runs one of the business unit's commands, and returns to the Returns tab. */
+  Response submitForUnit(
+      CaseView view,
+      FormFlow flow,
+      FormData data,
+      Supplier<ReturnChangeCommand> command,
+      FlashMessage message) {
+    return flow.submit(
+        data,
+        options -> changes.execute(user(), reference, command.get(), options),
+        named ->
+            named
+                .map(this::confirm)
+                .orElseGet(() -> PageResponses.redirectTo(ReturnUrls.tab(view), message)));
+  }
+
+  /** Answers with the page rather than a redirect, because an invitation link is not stored. */
+  private Response confirm(ReturnChangeService.NamedContact contact) {
+    return tab.confirm(
+        user(),
+        reference,
+        view ->
+            RequestConfirmation.of(
+                contact,
+                contact.link().stream()
+                    .map(link -> InvitationLinkPage.of(link, request))
+                    .toList()));
+  }
+}

@@ -1,0 +1,133 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.CaseReturns;
+import org.candour.application.cases.returns.ReturnRights;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.Question;
+
+/** The form on which an agency marks answers and files of its return as restricted. */
+@Path(AbstractReturnController.PATH + "/restrict")
+@Controller
+@RequestScoped
+public class RestrictionController extends AbstractReturnController {
+  private static final Control<List<String>> QUESTIONS = Control.checkboxes("questions");
+  private static final Control<List<String>> FILES =
+      Control.checkboxes("files")
+          .check(
+              ticked -> ticked.stream().allMatch(file -> file.matches("\\d{1,9}")),
+              "Select only files that are attached to this return");
+
+  public record View(
+      String agency,
+      String action,
+      String back,
+      List<Question.Pick> questions,
+      List<Question.Pick> files) {}
+
+  @GET
+  public Response form() {
+    return flow(open()).show();
+  }
+
+  @POST
+  public Response restrict(FormData data) {
+    CaseReturns returns = open();
+    return flow(returns)
+        .submit(
+            data,
+            options ->
+                changes.execute(
+                    user(),
+                    reference,
+                    new ReturnChangeCommand.RestrictReturn(
+                        review,
+                        step,
+                        agency,
+                        Set.copyOf(data.all(QUESTIONS.name())),
+                        data.all(FILES.name()).stream()
+                            .map(Long::valueOf)
+                            .collect(Collectors.toSet())),
+                    options),
+            back(returns.view()),
+            FlashMessage.RETURN_RESTRICTED);
+  }
+
+  private CaseReturns open() {
+    CaseReturns returns = tab.open(user(), reference);
+    require(new ReturnRights(returns.view().caller(), find(returns.view())).canRestrict());
+    return returns;
+  }
+
+  private String back(CaseView view) {
+    return view.caller().canManageCases()
+        ? ReturnUrls.of(view, find(view))
+        : ReturnUrls.form(view, find(view));
+  }
+
+  private FormFlow flow(CaseReturns returns) {
+    return FormFlow.of(form -> page(returns, form.data())).controls(QUESTIONS, FILES);
+  }
+
+  private FormPage page(CaseReturns returns, FormData data) {
+    CaseView view = returns.view();
+    AgencyReturn of = find(view);
+    boolean submitted = !data.fields().isEmpty();
+    Collection<String> questions =
+        submitted
+            ? data.all(QUESTIONS.name())
+            : RestrictedContent.on(of, Journal.of(view.history()))
+                .map(ReturnEvent.ReturnRestricted::questions)
+                .orElse(Set.of());
+    List<String> files =
+        submitted
+            ? data.all(FILES.name())
+            : RestrictedContent.in(view.history()).sequences().stream()
+                .map(String::valueOf)
+                .toList();
+    return new FormPage(
+        "returns/restrict.vm",
+        CaseHeader.subpage(view, "Restrict answers or files"),
+        new View(
+            FrameworkNames.agency(view.framework(), agency),
+            ReturnUrls.of(view, of) + "/restrict",
+            back(view),
+            of.restrictableQuestions().stream()
+                .map(
+                    field ->
+                        new Question.Pick(
+                            field.id(), field.label(), questions.contains(field.id())))
+                .toList(),
+            returns.filesOf(of).stream()
+                .filter(file -> file.state() != FileView.State.ERASED)
+                .map(
+                    file ->
+                        new Question.Pick(
+                            Long.toString(file.sequence()),
+                            file.name(),
+                            files.contains(Long.toString(file.sequence()))))
+                .toList()));
+  }
+}

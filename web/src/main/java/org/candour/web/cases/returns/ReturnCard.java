@@ -1,0 +1,105 @@
+package org.candour.web.cases.returns;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.ReceivedReturn;
+import org.candour.application.cases.returns.ReturnRights;
+import org.candour.application.common.request.ListRows;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.rule.Reason;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.Pager;
+import org.candour.web.common.Urls;
+
+/**
+ * View model of a return that has been sent.
+ *
+ * @param response the type of return; may be empty
+ * @param withheld why the reader may not read it; empty if they may
+ * @param links what the reader can do with it
+ */
+public record ReturnCard(
+    String agency,
+    String provenance,
+    String response,
+    String withheld,
+    List<Link> files,
+    List<Answer> answers,
+    List<Link> links) {
+  private static final int EVENTS_PER_PAGE = 250;
+
+  /** A question with its answer or, for a chronology, a page of its entries. */
+  public record Answer(
+      String label,
+      boolean restricted,
+      String text,
+      List<String> heads,
+      List<List<String>> rows,
+      Pager pager) {}
+
+  /**
+   * Builds the card.
+   *
+   * @param address the URL of the page that shows it
+   * @param page the page of a long chronology
+   */
+  static ReturnCard of(ReceivedReturn received, String address, int page) {
+    CaseView view = received.view();
+    String base = CaseHeader.url(view.caller(), view.reference());
+    return new ReturnCard(
+        received.agencyName(),
+        received.provenance(),
+        received.response(),
+        received.isWithheld()
+            ? "You cannot read this return. "
+                + view.withheld().stream().map(Reason::message).collect(Collectors.joining(" "))
+            : "",
+        received.files().stream()
+            .map(
+                file ->
+                    Link.to(
+                        file.name(),
+                        file.state() == FileView.State.OPENS
+                            ? base + Urls.of("files", file.id())
+                            : base + "/files"))
+            .toList(),
+        received.answers().stream().map(answer -> answer(answer, address, page)).toList(),
+        received.isWithheld() ? List.of() : links(received, base));
+  }
+
+  private static Answer answer(ReceivedReturn.Answer answer, String address, int requested) {
+    Passage.Table table = answer.table();
+    int size = table.rows().size();
+    int page = Math.max(1, Math.min(requested, (size + EVENTS_PER_PAGE - 1) / EVENTS_PER_PAGE));
+    List<List<String>> rows =
+        table.rows().subList((page - 1) * EVENTS_PER_PAGE, Math.min(size, page * EVENTS_PER_PAGE));
+    return new Answer(
+        answer.field().label(),
+        answer.restricted(),
+        answer.text(),
+        table.heads(),
+        rows,
+        Pager.of(new ListRows.Page<>(rows, page, EVENTS_PER_PAGE, size), address + "?page="));
+  }
+
+  private static List<Link> links(ReceivedReturn received, String base) {
+    CaseView view = received.view();
+    String address = ReturnUrls.of(view, received.of());
+    List<Link> links = new ArrayList<>(List.of(Link.to("Download", address + "/download")));
+    if (received.answers().stream()
+        .anyMatch(answer -> !answer.restricted() && !answer.events().isEmpty())) {
+      links.add(
+          Link.to(
+              "Events as a spreadsheet",
+              base + "/history/" + received.entry().sequence() + "/chronology/workbook"));
+    }
+    if (new ReturnRights(view.caller(), received.of()).canRestrict()) {
+      links.add(Link.to("Restrict answers or files", address + "/restrict"));
+    }
+    return links;
+  }
+}

@@ -1,0 +1,200 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.people.organisations.OrganisationContactFields;
+
+/**
+ * The business unit's “Change or close”: an agency's contact, its due date, a nil return or
+ * closing.
+ */
+@Path(AbstractReturnController.PATH + "/change")
+@Controller
+@RequestScoped
+public class ReturnChangeController extends AbstractReturnController {
+  private static final String CONTACT = "contact";
+  private static final String DATE = "date";
+  private static final String NIL = "nil";
+  private static final String CLOSE = "close";
+  private static final Control<String> CHANGE =
+      Control.choice("do", List.of(CONTACT, DATE, NIL, CLOSE), "Select what you want to do");
+  private static final Control<String> PERSON =
+      Control.text("person").onlyIf(data -> data.is("do", CONTACT));
+  private static final Control<LocalDate> UNTIL =
+      Control.date("until", "The due date")
+          .required("Enter the new due date")
+          .onlyIf(data -> data.is("do", DATE));
+  private static final Control<String> WHY =
+      Control.narrative("date-reason", "The reason")
+          .required("Enter why the due date is changing")
+          .onlyIf(data -> data.is("do", DATE));
+  private static final Control<String> ANSWER =
+      Control.text("answer")
+          .required("Select the type of nil return")
+          .onlyIf(data -> data.is("do", NIL));
+  private static final Control<String> GIVEN_BY =
+      Control.text("givenBy", "The name", FieldKind.LONGEST_TEXT)
+          .required("Enter who gave the nil return")
+          .onlyIf(data -> data.is("do", NIL));
+  private static final Control<String> REASON =
+      Control.narrative(ReturnEvent.REASON, "The reason")
+          .required("Enter why you are closing this request")
+          .onlyIf(data -> data.is("do", CLOSE));
+
+  @Inject AccessService accessService;
+
+  /**
+   * View model of the form.
+   *
+   * @param due the present due date; empty if there is none
+   * @param people those with a role at the agency who could be its contact
+   */
+  public record View(
+      String caseTitle,
+      String agency,
+      String action,
+      String cancelUrl,
+      String due,
+      boolean takesDueDate,
+      List<Option> people,
+      List<Option> nilResponses) {}
+
+  @GET
+  public Response form(@QueryParam("do") @DefaultValue("") String change) {
+    CaseView view = open();
+    return find(view).status().isOwed()
+        ? flow(view).show(FormData.empty().with("do", change))
+        : PageResponses.redirectTo(ReturnUrls.tab(view));
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response change(FormData data) {
+    CaseView view = open();
+    boolean mailServer = tab.sendsEmail(view.caller());
+    FormFlow flow = flow(view);
+    return flow.ifValid(
+        data,
+        () ->
+            switch (CHANGE.get(data)) {
+              case CONTACT ->
+                  submitForUnit(
+                      view,
+                      flow,
+                      data,
+                      () ->
+                          new ReturnChangeCommand.ChangeReturnContact(
+                              review,
+                              step,
+                              agency,
+                              data.person(PERSON.name()),
+                              newContact(data).read(),
+                              mailServer),
+                      FlashMessage.REQUEST_REPEATED);
+              case DATE ->
+                  submitForUnit(
+                      view,
+                      flow,
+                      data,
+                      () ->
+                          new ReturnChangeCommand.ChangeReturnDueDate(
+                              review, step, agency, UNTIL.get(data), WHY.get(data)),
+                      FlashMessage.RETURN_DUE_DATE);
+              case NIL ->
+                  submitForUnit(
+                      view,
+                      flow,
+                      data,
+                      () ->
+                          new ReturnChangeCommand.RecordNilReturn(
+                              review, step, agency, ANSWER.get(data), GIVEN_BY.get(data)),
+                      FlashMessage.NIL_RETURN_RECORDED);
+              default ->
+                  submitForUnit(
+                      view,
+                      flow,
+                      data,
+                      () ->
+                          new ReturnChangeCommand.CloseReturn(
+                              review, step, agency, REASON.get(data)),
+                      FlashMessage.RETURN_CLOSED);
+            });
+  }
+
+  private CaseView open() {
+    CaseView view = openCase();
+    require(view.caller().canManageCases());
+    return view;
+  }
+
+  private static OrganisationContactFields newContact(FormData data) {
+    return new OrganisationContactFields("contact-", data);
+  }
+
+  private FormFlow flow(CaseView view) {
+    return FormFlow.of(form -> page(view))
+        .controls(CHANGE, PERSON)
+        .check(data -> data.is("do", CONTACT) ? newContact(data).validate() : List.of())
+        .controls(UNTIL, WHY, ANSWER, GIVEN_BY, REASON)
+        .refusalAt("why", WHY.name())
+        .refusalAt("contact.name", "contact-name")
+        .refusalAt("contact.address", "contact-address")
+        .refusalAt("contact.telephone", "contact-telephone");
+  }
+
+  private FormPage page(CaseView view) {
+    AgencyReturn owed = find(view);
+    List<Option> people =
+        accessService.contacts(user(), reference).stream()
+            .filter(found -> found.agency().equals(agency))
+            .flatMap(
+                found ->
+                    Stream.concat(
+                        found.named().stream()
+                            .filter(person -> !person.contact() && !person.left()),
+                        found.others().stream()))
+            .filter(person -> view.names().containsKey(person.person()))
+            .map(person -> new Option(person.person(), person.name() + ", " + person.capacity()))
+            .toList();
+    return new FormPage(
+        "returns/change.vm",
+        CaseHeader.subpage(view, "Change or close a request"),
+        new View(
+            CaseHeader.name(view),
+            FrameworkNames.agency(view.framework(), agency),
+            ReturnUrls.of(view, owed) + "/change",
+            ReturnUrls.tab(view),
+            owed.dueDate().map(LondonTime::format).orElse(""),
+            owed.deadline().isPresent(),
+            people,
+            owed.nilResponses()));
+  }
+}
