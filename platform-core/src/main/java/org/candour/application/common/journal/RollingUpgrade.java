@@ -6,10 +6,12 @@ import java.util.Set;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -25,7 +27,13 @@ public final class RollingUpgrade {
       Set.of(
           DisclosureEvent.MatchesConfirmed.class,
           BusinessEvent.MeetingSubmitted.class,
-          ReportEvent.ReportRedirected.class);
+          ReportEvent.ReportRedirected.class,
+          AccessEvent.InviteeJoined.class,
+          ReturnEvent.ReturnClosed.class,
+          ReturnEvent.MoreTimeAsked.class,
+          ReturnEvent.ColleagueProposed.class,
+          ReturnEvent.ReturnProposalAnswered.class,
+          ReturnEvent.ReturnRestricted.class);
 
   private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
 
