@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
@@ -238,7 +240,9 @@ record CaseFrontSheet(
   }
 
   private Stream<KnownEntry> quotable(List<KnownEntry> entries) {
-    return entries.stream().filter(entry -> partOf(entry).isPresent());
+    Set<Long> restricted = RestrictedContent.in(view.history()).sequences();
+    return entries.stream()
+        .filter(entry -> partOf(entry).isPresent() && !restricted.contains(entry.sequence()));
   }
 
   /** Returns the facts and then the answers whose ids match, oldest first. */

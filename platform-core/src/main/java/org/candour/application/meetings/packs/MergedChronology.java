@@ -24,6 +24,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -100,7 +101,12 @@ record MergedChronology(PackReviewSnapshot of) {
           from.add(known.sequence());
           field.parts().forEach(part -> columns.put(part.field().id(), part.field().label()));
           if (!of.takenBack().contains(known.sequence())) {
-            entries.addAll(entries(done, field));
+            entries.addAll(
+                entries(
+                    done,
+                    field,
+                    RestrictedContent.in(of.view().history())
+                        .covers(known.sequence(), field.id())));
           }
         }
       }
@@ -127,8 +133,9 @@ record MergedChronology(PackReviewSnapshot of) {
         .toList();
   }
 
-  private List<AgencyEntry> entries(StepDone done, Field field) {
-    String agency = done.agency().map(of::agency).orElse("");
+  private List<AgencyEntry> entries(StepDone done, Field field, boolean restricted) {
+    String agency =
+        done.agency().map(of::agency).orElse("") + (restricted ? RestrictedContent.LABEL : "");
     return Optional.ofNullable(done.answers().get(field.id())).map(Value::open).stream()
         .filter(Value.Rows.class::isInstance)
         .flatMap(rows -> ((Value.Rows) rows).rows().stream())

@@ -11,11 +11,17 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
@@ -44,8 +50,9 @@ public final class ReviewRecord {
   ReviewRecord(CaseView view, ReviewStatus review, long lastEntry) {
     this.view = view;
     this.review = review;
-    this.journal =
-        Journal.of(view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList());
+    List<JournalEntry> recorded =
+        view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList();
+    this.journal = RestrictedContent.in(recorded).removeFrom(recorded);
     this.family =
         Family.of(journal, Instant.MAX).withFacts(view.assessment().facts(), view.framework());
     this.answers = new ReviewAnswers(view.framework(), view.assessment().facts(), review, journal);

@@ -78,13 +78,14 @@ public class StepController extends AbstractController {
   public Response form(
       @QueryParam("option") @DefaultValue("") String option,
       @QueryParam("asked") @DefaultValue("") String asked,
+      @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("manual") boolean manual) {
     CaseView view = openCase();
     Optional<String> elsewhere = dedicatedPage(view, manual);
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
     }
-    FormData data = FormData.empty().with("option", option);
+    FormData data = FormData.empty().with("option", option).with("agency", agency);
     for (String question : answeredByReport(view)) {
       data = data.with(FormAnswers.ANSWER + question, "yes");
     }
