@@ -144,6 +144,20 @@ paths:
         "400": { $ref: "#/components/responses/BadInput" }
         "429": { $ref: "#/components/responses/TooOften" }
 
+  /partnerships/{partnership}/cases/{reference}/tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listCaseTasks
+      tags: [cases]
+      summary: List the caller's tasks in a case, and what others owe
+      responses:
+        "200":
+          description: The tasks, most urgent first. There are none until the caller has made any declarations.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseTasks" }
 components:
   schemas:
     Work:
@@ -181,13 +195,19 @@ components:
       x-record: org.candour.api.work.worklist.OpenTaskResponse
       properties:
         review: { description: Absent for a duty of the case itself. }
-        owes: { description: "The code of its owner, such as `agency:police`." }
+        step: { description: "The id of its step or, for a task on a report or draft, of that document." }
+        owes: { description: "The code of its owner, such as `agency:police` or `business unit`." }
         waitingSince: { description: The day on which it could first be done. }
+    CaseTasks:
+      x-record: org.candour.api.work.worklist.CaseTasksResponse
+      properties:
+        queued: { description: The caller's tasks without a due date that follow another of theirs. They can be done now. }
+        waitingForOthers: { description: Only from the reviews that the caller reads in full. }
     Home:
       x-record: org.candour.api.work.worklist.HomeResponse
       properties:
         role: { description: "business-unit, scrutineer, chair, member, agency-contact or reviewer." }
-        tasks: { description: "The first of the caller's deadlines. `getWork` has the full list." }
+        tasks: { description: "The first of the caller's dated tasks. `getWork` has the full list." }
         approvals: { description: A chair's endorsements and individual decisions. }
         liveReviews: { description: "A count above 1,000 means more than 1,000." }
         reviewsPastLimit: { description: 101 means more than 100. }

@@ -411,7 +411,8 @@ class CaseEntryDescriptionsTest {
             List.copyOf(AssignedTask.all(assessment)),
             List.of(),
             Set.of(),
-            new CaseView.AccessManagement(false, 0)),
+            new CaseView.AccessManagement(false, 0),
+            List.of()),
         "");
   }
 

@@ -68,6 +68,7 @@ class ErasedCopiesTest {
           Map.entry("public_release.address", "published text; withdrawing empties it"),
           Map.entry("release_file.label", "text from the framework"),
           Map.entry("open_task.name", "text from the framework"),
+          Map.entry("open_task.owner_name", "text from the framework"),
           Map.entry("review_progress.stage", "text from the framework"),
           Map.entry("review_progress.phase_name", "text from the framework"),
           Map.entry("review_progress.outcome_name", "text from the framework"),

@@ -34,12 +34,8 @@ class HomeListRepositoryTest {
             HomeList.DISCLOSURE_TASKS,
             HomeList.SETUP_TASKS,
             HomeList.FAILED_MESSAGES);
-    assertThat(of(db, TestStore.SAM))
-        .contains(
-            HomeList.REPORT_TASKS,
-            HomeList.COMMENT_TASKS,
-            HomeList.MINUTES,
-            HomeList.RETURN_APPROVALS);
+    assertThat(of(db, TestStore.SAM)).contains(HomeList.MINUTES, HomeList.RETURN_APPROVALS);
+
     assertThat(of(db, TestStore.PAT)).contains(HomeList.EXCLUSIONS, HomeList.RETURN_APPROVALS);
   }
 

@@ -12,20 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.progress.OpenTaskItem;
-import org.candour.application.common.store.progress.OpenTaskRow;
-import org.candour.application.common.store.progress.OpenTaskRow.Kind;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.Task.Kind;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,10 +41,11 @@ class ProgressRepositoryTest {
   private static final LocalDate DAY = LocalDate.of(2026, 1, 5);
   private static final AccessScope OWNER = TestStore.ALL.owing(Set.of("post:manager"));
   private static final ReviewProgressRow REVIEW = review("review-1", NOW);
-  private static final List<OpenTaskRow> TASKS =
+  private static final List<Task> TASKS =
       List.of(
           task("return", "agency:police", Kind.RETURN, Optional.of(NOW)),
-          task("endorse", "post:manager", Kind.APPROVAL, Optional.empty()));
+          task("send", "post:manager", Kind.DO, Optional.of(NOW)),
+          task("endorse", "post:manager", Kind.APPROVE, Optional.empty()));
 
   private static ReviewProgressRow review(String id, Instant urgentAt) {
     return new ReviewProgressRow(
@@ -60,22 +65,34 @@ class ProgressRepositoryTest {
         "Phase");
   }
 
-  private static OpenTaskRow task(String step, String owes, Kind kind, Optional<Instant> due) {
-    return new OpenTaskRow("review-1", step, owes, kind, 0, "A task", due, false, DAY);
+  private static Task task(String step, String owes, Kind kind, Optional<Instant> due) {
+    return new Task(
+        "review-1",
+        step,
+        kind,
+        new TaskOwner(owes, "an owner"),
+        "A task",
+        new Task.Timing(
+            DAY, Optional.empty(), due.map(before -> new Task.Due(before, false, "R-1"))),
+        Task.Rank.FIRST);
   }
 
   private static <T> T ask(TestStore db, Function<ProgressRepository, T> query) {
     return db.get(tx -> query.apply(tx.repository(ProgressRepository.class)));
   }
 
+  private static <T> T tasks(TestStore db, Function<TaskRepository, T> query) {
+    return db.get(tx -> query.apply(tx.repository(TaskRepository.class)));
+  }
+
   private static void store(
-      TestStore db, String id, List<ReviewProgressRow> reviews, List<OpenTaskRow> tasks) {
+      TestStore db, String id, List<ReviewProgressRow> reviews, List<Task> tasks) {
     db.run(
         tx -> {
           ProgressRepository repository = tx.repository(ProgressRepository.class);
           repository.replaceReviews(
               db.here(), tx.cases().byId(db.here(), id).orElseThrow(), reviews);
-          repository.replaceTasks(db.here(), id, tasks);
+          tx.repository(TaskRepository.class).replace(db.here(), id, tasks);
         });
   }
 
@@ -85,8 +102,9 @@ class ProgressRepositoryTest {
         db,
         id,
         List.of(review("review-2", NOW)),
-        List.of(task("old", "post:manager", Kind.OTHER, Optional.empty())));
+        List.of(task("old", "post:manager", Kind.DO, Optional.empty())));
     store(db, id, List.of(REVIEW), TASKS);
+    db.run(tx -> tx.repository(TaskRepository.class).markCurrent(db.here(), id));
     Map<String, List<Object>> questions = new HashMap<>();
     questions.put("ProgressRepository.outdated", List.of("", 5));
     questions.put("ProgressRepository.ofCases", List.of(OWNER, List.of(id)));
@@ -96,12 +114,13 @@ class ProgressRepositoryTest {
     questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
     questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
     questions.put("ProgressRepository.concludedSince", List.of(OWNER, DAY, 5));
-    questions.put("ProgressRepository.tasksOf", List.of(List.of(id)));
-    questions.put("ProgressRepository.undatedTasks", List.of(OWNER, true, 5));
-    questions.put("ProgressRepository.approvals", List.of(OWNER, 5));
-    questions.put(
-        "ProgressRepository.tasksAtStep", List.of(OWNER, REVIEW.type(), TASKS.get(0).step(), 5));
-    questions.put("ProgressRepository.countOverdueReturns", List.of(OWNER, NOW, 5L));
+    questions.put("TaskRepository.ofCases", List.of(List.of(id)));
+    questions.put("TaskRepository.undated", List.of(OWNER, true, NOW, 5));
+    questions.put("TaskRepository.dated", List.of(OWNER, DueFilter.all(), NOW, 1));
+    questions.put("TaskRepository.countDated", List.of(OWNER, DueFilter.all(), NOW, 5L));
+    questions.put("TaskRepository.ofKinds", List.of(OWNER, List.of(Kind.APPROVE), NOW, 5));
+    questions.put("TaskRepository.atStep", List.of(OWNER, REVIEW.type(), TASKS.get(0).step(), 5));
+    questions.put("TaskRepository.countOverdueReturns", List.of(OWNER, NOW, 5L));
     questions.put(
         "ProgressRepository.matching", List.of(OWNER, CaseFilter.all(), ReviewFilter.NONE, 0L, 5));
     questions.put(
@@ -115,10 +134,64 @@ class ProgressRepositoryTest {
     fill(db, id);
 
     List<ReviewItem> reviews = ask(db, progress -> progress.ofCases(db.here(), OWNER, List.of(id)));
-    List<OpenTaskRow> tasks = ask(db, progress -> progress.tasksOf(db.here(), List.of(id))).get(id);
+    List<Task> tasks = tasks(db, stored -> stored.ofCases(db.here(), List.of(id))).get(id);
 
     assertThat(reviews).extracting(ReviewItem::row).containsExactly(REVIEW);
     assertThat(tasks).containsExactlyInAnyOrderElementsOf(TASKS);
+  }
+
+  @Test
+  void lists_the_tasks_that_the_engine_calls_current(TestStore db) {
+    Task.Timing ahead =
+        new Task.Timing(
+            DAY, Optional.of(NOW.plusSeconds(1)), Optional.of(new Task.Due(NOW, false, "")));
+    Task plain = task("plain", "post:manager", Kind.DO, Optional.of(NOW));
+    List<Task> all =
+        List.of(
+            plain,
+            new Task(
+                "review-1", "ahead", Kind.CHASE, plain.owner(), "Chase", ahead, Task.Rank.FIRST),
+            new Task(
+                "review-1",
+                "queued",
+                Kind.DO,
+                plain.owner(),
+                "Later",
+                plain.timing(),
+                new Task.Rank(1, true, 0)),
+            task("closing", "post:manager", Kind.COMMENT, Optional.of(NOW.plusSeconds(1))));
+    store(db, db.openCase(db.here()), List.of(REVIEW), all);
+
+    for (Instant now : List.of(NOW, NOW.plusSeconds(1))) {
+      List<OpenTaskItem> found =
+          tasks(db, stored -> stored.dated(db.here(), OWNER, DueFilter.all(), now, 9));
+      assertThat(found)
+          .extracting(OpenTaskItem::task)
+          .hasSize(2)
+          .containsExactlyInAnyOrderElementsOf(
+              all.stream().filter(task -> task.isCurrent(now)).toList());
+    }
+  }
+
+  @Test
+  void a_case_whose_tasks_an_earlier_release_wrote_is_outdated(TestStore db) {
+    String id = db.openCase(db.here());
+    store(db, id, List.of(REVIEW), TASKS);
+    Supplier<List<CaseRow>> outdated =
+        () -> ask(db, progress -> progress.outdated(db.here(), "", 5));
+    assertThat(outdated.get()).isEmpty();
+
+    db.run(
+        tx ->
+            ((JpaTx) tx)
+                .sql()
+                .update(
+                    "update review_case set tasks_tag = null where partnership = ?",
+                    db.here().value()));
+    assertThat(outdated.get()).hasSize(1);
+
+    db.run(tx -> tx.repository(TaskRepository.class).markCurrent(db.here(), id));
+    assertThat(outdated.get()).isEmpty();
   }
 
   @Test
@@ -148,19 +221,20 @@ class ProgressRepositoryTest {
 
   @Test
   void gives_the_first_tasks_of_several_owners_whether_or_not_all_fit(TestStore db) {
-    List<OpenTaskRow> tasks =
+    List<Task> tasks =
         List.of(
-            task("a", "post:manager", Kind.APPROVAL, Optional.of(NOW)),
-            task("b", "agency:police", Kind.APPROVAL, Optional.of(NOW.plusSeconds(1))),
-            task("c", "agency:police", Kind.APPROVAL, Optional.of(NOW.plusSeconds(2))),
-            task("d", "post:chair", Kind.APPROVAL, Optional.of(NOW)));
+            task("a", "post:manager", Kind.APPROVE, Optional.of(NOW)),
+            task("b", "agency:police", Kind.APPROVE, Optional.of(NOW.plusSeconds(1))),
+            task("c", "agency:police", Kind.APPROVE, Optional.of(NOW.plusSeconds(2))),
+            task("d", "post:chair", Kind.APPROVE, Optional.of(NOW)));
     store(db, db.openCase(db.here()), List.of(REVIEW), tasks);
     AccessScope both = TestStore.ALL.owing(Set.of("post:manager", "agency:police"));
 
     for (int maximum : new int[] {2, 3, 4}) {
-      List<OpenTaskItem> found = ask(db, progress -> progress.approvals(db.here(), both, maximum));
+      List<OpenTaskItem> found =
+          tasks(db, stored -> stored.ofKinds(db.here(), both, List.of(Kind.APPROVE), NOW, maximum));
       assertThat(found)
-          .extracting(OpenTaskItem::row)
+          .extracting(OpenTaskItem::task)
           .isEqualTo(tasks.subList(0, Math.min(maximum, 3)));
     }
   }
@@ -190,10 +264,13 @@ class ProgressRepositoryTest {
               db.here().value(),
               rows.get(0).id());
           sql.update(
-              "insert into open_task select partnership, id, 'review', 'step', 'post:manager', 'other', 0, '', null, false, date(opened_at)"
+              "insert into open_task (partnership, subject, review, step, owes, kind, priority, name, due_at, target, waiting_since)"
+                  + " select partnership, id, 'review', 'step', 'post:manager', 'other', 0, '', null, false, date(opened_at)"
                   + " from review_case where partnership = ? and id >= ?",
               db.here().value(),
               rows.get(0).id());
+          sql.update(
+              "update review_case set tasks_tag = tag where partnership = ?", db.here().value());
         });
   }
 
@@ -203,17 +280,18 @@ class ProgressRepositoryTest {
         tx -> {
           Sql sql = ((JpaTx) tx).sql();
           ProgressRepository progress = tx.repository(ProgressRepository.class);
+          TaskRepository tasks = tx.repository(TaskRepository.class);
           long before = DueDatesTest.handlerReads(sql);
           assertThat(
                   progress.mostUrgent(
                       db.here(), OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 10))
               .hasSize(10);
           assertThat(progress.clocks(db.here(), OWNER, NOW, later, 10, 10).ending()).hasSize(10);
-          assertThat(progress.undatedTasks(db.here(), OWNER, true, 10)).hasSize(10);
+          assertThat(tasks.undated(db.here(), OWNER, true, NOW, 10)).hasSize(10);
           assertThat(progress.count(db.here(), OWNER, Phase.INITIAL, 10)).isEqualTo(10);
           assertThat(progress.clocks(db.here(), OWNER, later, later, 10, 10))
               .isEqualTo(new ProgressRepository.ReviewClocks(10, List.of()));
-          assertThat(progress.countOverdueReturns(db.here(), OWNER, later, 10)).isZero();
+          assertThat(tasks.countOverdueReturns(db.here(), OWNER, later, 10)).isZero();
           return DueDatesTest.handlerReads(sql) - before;
         });
   }

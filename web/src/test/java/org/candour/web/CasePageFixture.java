@@ -60,12 +60,14 @@ import org.candour.engine.access.PaperStatus;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.LazyList;
 import org.candour.engine.family.Family;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.participants.AssignedTask;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
@@ -420,7 +422,8 @@ public final class CasePageFixture {
             theirs,
             List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
             all.permissions().authorOnly(),
-            all.accessManagement()),
+            all.accessManagement(),
+            tasksOf(person)),
         all.tag());
   }
 
@@ -449,8 +452,28 @@ public final class CasePageFixture {
             List.copyOf(AssignedTask.all(assessment)),
             List.of(),
             Set.of(),
-            new CaseView.AccessManagement(false, 0)),
+            new CaseView.AccessManagement(false, 0),
+            new LazyList<>(() -> tasksOf(TEAM))),
         "tag");
+  }
+
+  private List<VisibleTask> tasksOf(PersonId person) {
+    Assessment whole = Engine.assess(caseFile(), NOW, NOW);
+    return VisibleTask.in(caseFile(), whole, Engine.visibleTo(caseFile(), whole, person), person);
+  }
+
+  /** Makes the case one whose referral left out a fact. */
+  public CasePageFixture notKnowing(String fact) {
+    journal.replaceAll(
+        entry -> {
+          if (!(entry.event() instanceof ReviewEvent.FactsRecorded recorded)) {
+            return entry;
+          }
+          Map<String, Value> facts = new HashMap<>(recorded.answers());
+          facts.remove(fact);
+          return entry.withEvent(new ReviewEvent.FactsRecorded(facts));
+        });
+    return this;
   }
 
   public Caller caller() {

@@ -30,6 +30,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -154,7 +155,9 @@ public final class PathwayCaseFixture {
             List.copyOf(AssignedTask.all(visible.assessment())),
             List.of(),
             Set.of(),
-            new CaseView.AccessManagement(false, 0)),
+            new CaseView.AccessManagement(false, 0),
+            VisibleTask.in(
+                caseFile(), Engine.assess(caseFile(), NOW, NOW), visible, new PersonId(post))),
         "tag");
   }
 

@@ -25,8 +25,6 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.journal.ProgressProjector;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.work.worklist.ChangeCursor;
 import org.candour.domain.body.AttendanceClass;
@@ -320,9 +318,9 @@ class MattersTest {
             .orElseThrow()
             .day();
 
-    assertThat(new ProgressProjector(dispute.assessment()).project().tasks())
+    assertThat(dispute.tasks())
         .singleElement()
-        .extracting(OpenTaskRow::waitingSince)
+        .extracting(shown -> shown.task().timing().since())
         .isEqualTo(noMajority)
         .isNotEqualTo(LondonTime.dayOf(DemoFixture.START));
   }

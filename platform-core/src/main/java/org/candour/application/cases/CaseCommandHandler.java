@@ -129,14 +129,13 @@ public record CaseCommandHandler(CommandContext context) {
               .map(loaded -> derived(loaded.caseFile(), loaded.assessment()))
               .orElseGet(() -> derived(row.id(), all));
     }
-    writer.updateCase(
-        row.id(), derived.after(), head, derived.projection(), context.data().calendar());
+    writer.updateCase(row.id(), derived.after(), head, derived.projection(), derived.caseFile());
     CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived.after()));
     return new UpdatedCase(row, all, derived.after(), head);
   }
 
   /** The projection data derived from a case's journal. */
-  private record Derived(Assessment after, CaseAccessProjection projection) {}
+  private record Derived(CaseFile caseFile, Assessment after, CaseAccessProjection projection) {}
 
   private Derived derived(String id, List<JournalEntry> all) {
     CaseFile appended = context.data().asCaseFile(id, all);
@@ -145,7 +144,9 @@ public record CaseCommandHandler(CommandContext context) {
 
   private static Derived derived(CaseFile appended, Assessment after) {
     return new Derived(
-        after, CaseAccessProjection.of(Engine.parties(appended, after), Engine.access(appended)));
+        appended,
+        after,
+        CaseAccessProjection.of(Engine.parties(appended, after), Engine.access(appended)));
   }
 
   /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
@@ -198,7 +199,7 @@ public record CaseCommandHandler(CommandContext context) {
         writer.append(
             id, all, PartnershipData.StoredJournal.empty().head(), context.caller().framework());
     context.data().cases().markCreated(id);
-    CaseRow row = writer.openCase(id, after, head, derived.projection(), context.data().calendar());
+    CaseRow row = writer.openCase(id, after, head, derived.projection(), derived.caseFile());
     if (matter.isPresent()) {
       context.tx().repository(MatterRepository.class).mark(context.partnership(), id);
     }

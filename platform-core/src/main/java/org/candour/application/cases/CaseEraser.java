@@ -75,7 +75,7 @@ record CaseEraser(CaseCommandHandler cases) {
             after,
             left.head(),
             CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-            caseFile.calendar());
+            caseFile);
     return new CaseCommandHandler.UpdatedCase(row, left.entries(), after, left.head());
   }
 }

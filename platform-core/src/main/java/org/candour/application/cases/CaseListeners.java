@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.meetings.agenda.AgendaRaiser;
 import org.candour.application.messaging.mail.AssignmentNotifier;
+import org.candour.application.messaging.mail.CommentNotifier;
 import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.ReportNotifier;
@@ -21,8 +22,9 @@ final class CaseListeners {
           new ConfirmationProjector(),
           new ActionProjector(),
           new LearningProjector(),
-          new ReportTaskProjector(),
-          new CommentTaskProjector(),
+          (context, update) ->
+              CommentNotifier.enqueue(
+                  context, update.caseId(), update.appended(), update.journal(), update.after()),
           CaseListeners::enqueueMail,
           (context, update) ->
               new LearningNotifier(MailEnqueuer.of(context.request()))

@@ -24,6 +24,7 @@ import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -91,13 +92,16 @@ public record CaseView(
    * @param assignedTasks the available actions that are assigned to them
    * @param reportOnly those that they can only report once their owners have done them
    * @param authorOnly the sequence numbers of answers that only their authors may correct
+   * @param tasks what they and others have to do
    */
   public record Permissions(
       List<AssignedTask> assignedTasks,
       List<AssignedTask> reportOnly,
       Set<Long> authorOnly,
-      AccessManagement accessManagement) {
+      AccessManagement accessManagement,
+      List<VisibleTask> tasks) {
     public Permissions {
+      tasks = LazyList.orCopy(tasks);
       assignedTasks = LazyList.orCopy(assignedTasks);
       reportOnly = LazyList.orCopy(reportOnly);
       authorOnly = Set.copyOf(authorOnly);
@@ -126,6 +130,10 @@ public record CaseView(
 
   public List<AssignedTask> assignedTasks() {
     return permissions.assignedTasks();
+  }
+
+  public List<VisibleTask> tasks() {
+    return permissions.tasks();
   }
 
   public AccessManagement accessManagement() {

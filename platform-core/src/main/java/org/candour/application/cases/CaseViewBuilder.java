@@ -24,6 +24,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
 
 /** Builds the {@link CaseView} for a user. */
@@ -59,7 +60,8 @@ public record CaseViewBuilder(RequestContext request) {
             new LazyList<>(() -> List.copyOf(Engine.assignedTasks(caseFile, assessment, person))),
             new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
             personalStatements(visible.journal()),
-            accessManagement(caseFile, current));
+            accessManagement(caseFile, current),
+            new LazyList<>(() -> VisibleTask.in(caseFile, whole, visible, person)));
     return new CaseView(
         request.caller(),
         id,

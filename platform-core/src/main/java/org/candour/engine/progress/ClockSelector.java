@@ -150,7 +150,14 @@ record ClockSelector(ReviewStatus review, Instant now) {
     }
     return step.planned()
         .map(EventTime::day)
-        .or(() -> step.due().stream().flatMap(due -> due.day().stream()).min(LocalDate::compareTo))
+        .or(
+            () ->
+                step.due().stream()
+                    .filter(due -> due.day().isPresent())
+                    .min(
+                        Comparator.comparing(StepDeadline::target)
+                            .thenComparing(StepDeadline.SOONEST))
+                    .flatMap(StepDeadline::day))
         .filter(day -> !day.isBefore(scale.start()) && !day.isAfter(scale.due()))
         .map(day -> new Mark(label.get(), step.step().id(), day, scale.offset(day), step.isDone()));
   }

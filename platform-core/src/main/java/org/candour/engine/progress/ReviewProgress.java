@@ -50,7 +50,9 @@ public record ReviewProgress(
     return phase(review, new StageCalculator(review, ReviewOutcome.of(review)).stages());
   }
 
-  /** The last phase reached, ignoring steps that opened early in a stage that is still to come. */
+  /**
+   * The furthest phase reached, ignoring steps that opened early in a stage that is still to come.
+   */
   private static Optional<String> phase(ReviewStatus review, List<ReviewStage> stages) {
     if (review.steps().stream().allMatch(StepStatus::isDone)) {
       return Optional.empty();
@@ -60,13 +62,15 @@ public record ReviewProgress(
             .filter(i -> stages.get(i).state() == ReviewStage.State.CURRENT)
             .findFirst()
             .orElse(stages.size());
+    // Inferred stages omit many steps, so they cannot say which is furthest.
+    List<ReviewStage> ordered = StageCalculator.declaresStages(review.type()) ? stages : List.of();
     return review.steps().stream()
         .filter(
             step ->
                 step.step().labels().phase().isPresent()
                     && (isActionable(step) || step.state() == State.MET))
-        .filter(step -> position(step, stages) <= current)
-        .sorted(Comparator.comparingInt(step -> position(step, stages)))
+        .filter(step -> step.state() == State.MET || position(step, ordered) <= current)
+        .sorted(Comparator.comparingInt(step -> position(step, ordered)))
         .reduce((earlier, later) -> later)
         .flatMap(step -> step.step().labels().phase());
   }
@@ -121,13 +125,13 @@ public record ReviewProgress(
         .map(step -> new Task(step, earliestDeadline(step)))
         .sorted(
             Comparator.comparing((Task task) -> !task.isOverdue())
-                .thenComparingInt(task -> stageIndex(task.status(), stages))
+                .thenComparingInt(task -> stageIndex(task.status().step().id(), stages))
                 .thenComparing(Task::dueBefore))
         .toList();
   }
 
   /** An endorser who has sent a decision back has nothing to do until it is made again. */
-  static boolean isActionable(StepStatus step) {
+  public static boolean isActionable(StepStatus step) {
     return step.state() == State.OPEN
         || step.state() == State.WITH_LADDER
         || (step.state() == State.RETURNED && !(step.step() instanceof Step.Endorsement));
@@ -139,12 +143,19 @@ public record ReviewProgress(
         .min(StepDeadline.SOONEST);
   }
 
-  /** A step with no stage, or left over from an earlier one, ranks with the current stage. */
-  private static int stageIndex(StepStatus step, List<ReviewStage> stages) {
+  /**
+   * Returns a step's stage. One with no stage, or left over from an earlier one, ranks with the
+   * current stage.
+   */
+  public int stageIndex(String step) {
+    return stageIndex(step, stages);
+  }
+
+  private static int stageIndex(String step, List<ReviewStage> stages) {
     int index = 0;
     for (int i = 0; i < stages.size(); i++) {
       ReviewStage stage = stages.get(i);
-      if (stage.state() == ReviewStage.State.CURRENT || stage.contains(step.step().id())) {
+      if (stage.state() == ReviewStage.State.CURRENT || stage.contains(step)) {
         index = i;
       }
     }

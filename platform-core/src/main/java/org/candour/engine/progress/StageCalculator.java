@@ -42,6 +42,21 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
               s -> s.state() == StepStatus.State.MET || s.overtaken() || !s.byAgency().isEmpty());
     }
 
+    /** Whether the review has got this far: it has finished the stage, or made a decision in it. */
+    boolean isReached() {
+      return (isFinished() && steps.stream().anyMatch(step -> step.state() == StepStatus.State.MET))
+          || steps.stream()
+              .anyMatch(
+                  step ->
+                      step.step() instanceof Step.Decision && step.state() == StepStatus.State.MET);
+    }
+
+    /** Whether anything but answers from agencies is outstanding. */
+    boolean hasOwnWork() {
+      return steps.stream()
+          .anyMatch(step -> !step.isDone() && !(step.step().owner() instanceof Owner.ByAgency));
+    }
+
     boolean isActionable() {
       return steps.stream().anyMatch(ReviewProgress::isActionable);
     }
@@ -56,10 +71,7 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
     if (groups.isEmpty()) {
       return List.of();
     }
-    int current =
-        firstUnfinished(groups, Group::isActionable)
-            .or(() -> firstUnfinished(groups, group -> true))
-            .orElse(-1);
+    int current = current(groups).orElse(-1);
     List<ReviewStage> stages = new ArrayList<>();
     stages.add(new ReviewStage(REFERRAL, State.COMPLETED, List.of()));
     for (int i = 0; i < groups.size(); i++) {
@@ -78,20 +90,38 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
     return group.hasRecord() ? State.IN_PROGRESS : State.NOT_STARTED;
   }
 
-  /** A task left over from before the decision does not hold the review in that earlier stage. */
-  private Optional<Integer> firstUnfinished(List<Group> groups, Predicate<Group> condition) {
-    int from =
+  /**
+   * Work left over from an earlier stage does not hold the review there. It becomes current again
+   * only when no later stage has anything to do, and never if it comes before the decision.
+   */
+  private Optional<Integer> current(List<Group> groups) {
+    int decided =
         IntStream.range(0, groups.size())
-            .filter(
-                i ->
-                    outcome.stream()
-                        .anyMatch(
-                            decided ->
-                                groups.get(i).steps().stream()
-                                    .anyMatch(
-                                        s -> s.step().id().equals(decided.decision().step().id()))))
+            .filter(i -> holdsOutcome(groups.get(i)))
             .findFirst()
             .orElse(0);
+    int reached =
+        IntStream.range(decided, groups.size())
+            .filter(i -> groups.get(i).isReached())
+            .max()
+            .orElse(decided);
+    return firstUnfinished(groups, reached, Group::isActionable)
+        .or(
+            () ->
+                firstUnfinished(
+                    groups, decided, group -> group.isActionable() && group.hasOwnWork()))
+        .or(() -> firstUnfinished(groups, reached, group -> true));
+  }
+
+  private boolean holdsOutcome(Group group) {
+    return outcome
+        .map(made -> made.decision().step().id())
+        .filter(id -> group.steps().stream().anyMatch(status -> status.step().id().equals(id)))
+        .isPresent();
+  }
+
+  private static Optional<Integer> firstUnfinished(
+      List<Group> groups, int from, Predicate<Group> condition) {
     return IntStream.range(from, groups.size())
         .filter(i -> !groups.get(i).isFinished() && condition.test(groups.get(i)))
         .boxed()

@@ -38,7 +38,7 @@ public record StatutoryClock(
   /** Describes the position, such as "Working day 9 of 15" or "2 working days overdue". */
   public String headline() {
     if (!passed && position == 0) {
-      return unit.heading + " 1 of " + length + " is " + LondonTime.format(firstDay);
+      return Plural.count(length, unit.noun) + ", starting on " + LondonTime.format(firstDay);
     }
     if (!passed) {
       return unit.heading + " " + position + " of " + length;

@@ -91,11 +91,22 @@ public record ReportTask(
     return ReleaseStatus.all(journal).stream()
         .filter(release -> release.key().review().equals(reviewId))
         .filter(release -> release.assignee().equals(Optional.of(person)))
-        .filter(
-            release -> isRequired(release, assessment) && RetentionStatus.ended(journal).isEmpty())
-        .map(ReportTask::kindOf)
-        .map(kind -> new ReportTask(reference, reviewId, "publication", kind, Optional.empty()))
+        .flatMap(release -> ofRelease(reference, assessment, journal, release).stream())
         .toList();
+  }
+
+  /** Returns the task of whoever a release is with, unless it is no longer needed. */
+  public static Optional<ReportTask> ofRelease(
+      String reference, Assessment assessment, List<JournalEntry> journal, ReleaseStatus release) {
+    return isRequired(release, assessment) && RetentionStatus.ended(journal).isEmpty()
+        ? Optional.of(
+            new ReportTask(
+                reference,
+                release.key().review(),
+                "publication",
+                kindOf(release),
+                Optional.empty()))
+        : Optional.empty();
   }
 
   private static boolean isRequired(ReleaseStatus release, Assessment assessment) {

@@ -8,9 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.progress.OpenTaskItem;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.domain.tenancy.PartnershipId;
@@ -21,7 +20,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the rows of {@code review_progress} and {@code open_task} to and from their columns. */
+/** Maps the rows of {@code review_progress} to and from their columns. */
 final class ProgressColumns {
   /** The columns of {@code review_progress} after its key. */
   static final List<String> REVIEW =
@@ -47,17 +46,13 @@ final class ProgressColumns {
           "concluded_on_time",
           "phase_name");
 
-  /** The columns of {@code open_task} after its key. */
-  static final List<String> TASK =
-      List.of("kind", "priority", "name", "due_at", "target", "waiting_since");
-
   private ProgressColumns() {}
 
   static String code(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  private static <E extends Enum<E>> E constant(Class<E> type, String code) {
+  static <E extends Enum<E>> E constant(Class<E> type, String code) {
     return Enum.valueOf(type, code.toUpperCase(Locale.ROOT));
   }
 
@@ -88,21 +83,6 @@ final class ProgressColumns {
         row.timeliness().map(ReviewTimeliness::concluded).orElse(null),
         row.timeliness().map(ReviewTimeliness::onTime).orElse(null),
         row.phaseName());
-  }
-
-  static List<@Nullable Object> values(PartnershipId partnership, String caseId, OpenTaskRow row) {
-    return Arrays.<@Nullable Object>asList(
-        partnership.value(),
-        caseId,
-        row.review(),
-        row.step(),
-        row.responsibleParty(),
-        code(row.kind()),
-        row.priority(),
-        row.name(),
-        row.dueAt().map(SqlTimestamps::forStorage).orElse(null),
-        row.target(),
-        row.waitingSince());
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -148,24 +128,17 @@ final class ProgressColumns {
                 row.getBoolean("clock_counts_closures")));
   }
 
-  static OpenTaskItem taskItem(ResultSet row) throws SQLException {
-    return new OpenTaskItem(
-        row.getString("subject"),
-        row.getString("reference"),
-        SqlCaseRepository.parseSubject(row.getString("about")),
-        task(row));
-  }
-
-  static OpenTaskRow task(ResultSet row) throws SQLException {
-    return new OpenTaskRow(
-        row.getString("review"),
-        row.getString("step"),
-        row.getString("owes"),
-        constant(OpenTaskRow.Kind.class, row.getString("kind")),
-        row.getInt("priority"),
-        row.getString("name"),
-        SqlTimestamps.read(row, "due_at"),
-        row.getBoolean("target"),
-        row.getObject("waiting_since", LocalDate.class));
+  /** Inserts rows, or updates the given columns of those that exist. */
+  static void upsert(
+      Sql sql,
+      String tableAndKey,
+      List<String> columns,
+      List<? extends List<? extends @Nullable Object>> rows) {
+    sql.insert(
+        tableAndKey + String.join(", ", columns) + ")",
+        rows,
+        columns.stream()
+            .map(column -> column + " = values(" + column + ")")
+            .collect(Collectors.joining(", ", " on duplicate key update ", "")));
   }
 }

@@ -46,7 +46,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     journals.begin(partnership, row.id(), "case");
     sql.update(
         "insert into review_case (partnership, id, reference, opened_at, kind, status, next_due_at,"
-            + " updated_at, tag, reckoned_by, about) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            + " updated_at, tag, reckoned_by, about, tasks_tag)"
+            + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, tag)",
         partnership.value(),
         row.id(),
         row.reference(),
@@ -298,8 +299,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     values.addAll(Arrays.asList(asked));
     return sql.update(
             "update review_case set kind = ?, status = ?, next_due_at = ?, updated_at = ?, tag = ?,"
-                + " reckoned_by = ?, about = ?, derived = ?, changed = null where partnership = ?"
-                + " and id = ?"
+                + " tasks_tag = tag, reckoned_by = ?, about = ?, derived = ?, changed = null"
+                + " where partnership = ? and id = ?"
                 + where,
             values.toArray())
         > 0;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueDateRepository;
 import org.candour.application.common.store.DueFilter;
@@ -32,7 +33,7 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
     List<DueRow> missing = new ArrayList<>(wanted);
     Deque<Integer> spare = new ArrayDeque<>();
     int last = 0;
-    for (Line line : lines(partnership, subject, "line")) {
+    for (Line line : lines(partnership, List.of(subject), "line")) {
       last = line.number();
       if (!missing.remove(line.row())) {
         spare.add(line.number());
@@ -77,10 +78,12 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
         row.state());
   }
 
-  private List<Line> lines(PartnershipId partnership, String subject, String order) {
+  private List<Line> lines(PartnershipId partnership, List<String> subjects, String order) {
     return sql.query(
         "select line, review, rule, step, owes, rung, occurrence, due_at, state from due"
-            + " where partnership = ? and subject = ? order by "
+            + " where partnership = ? and subject in ("
+            + Sql.placeholders(subjects)
+            + ") order by "
             + order,
         row ->
             new Line(
@@ -94,12 +97,17 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
                     row.getString(7),
                     SqlTimestamps.read(row, 8).orElseThrow(),
                     row.getString(9))),
-        List.of(partnership.value(), subject));
+        Stream.concat(Stream.of(partnership.value()), subjects.stream()).toList());
   }
 
   @Override
   public List<DueRow> of(PartnershipId partnership, String subject) {
-    return lines(partnership, subject, "due_at, line").stream().map(Line::row).toList();
+    return lines(partnership, List.of(subject), "due_at, line").stream().map(Line::row).toList();
+  }
+
+  @Override
+  public List<DueRow> ofBodies(PartnershipId partnership, List<String> subjects) {
+    return lines(partnership, subjects, "due_at, subject, line").stream().map(Line::row).toList();
   }
 
   @Override

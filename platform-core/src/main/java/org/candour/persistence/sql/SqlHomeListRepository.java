@@ -47,8 +47,6 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
               "draft d",
               "state = 'open' and (select 1 from draft_revision r where r.partnership = d.partnership"
                   + " and r.draft = d.id and r.kind = 'sent' limit 1) = 1");
-      case REPORT_TASKS -> new Probe("report_task", "person = ?");
-      case COMMENT_TASKS -> new Probe("comment_task", "person = ?");
       case DISCLOSURE_TASKS -> new Probe("disclosure_task", "person in ('', ?)");
       case MINUTES -> new Probe("minutes_turn", "person = ?");
       case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");

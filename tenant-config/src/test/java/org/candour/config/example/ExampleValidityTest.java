@@ -79,8 +79,8 @@ class ExampleValidityTest {
     assertThat(Engine.parties(caseFile, first))
         .as(interval)
         .isEqualTo(Engine.parties(caseFile, last));
-    assertThat(new ProgressProjector(first).project())
+    assertThat(new ProgressProjector(caseFile, first).project())
         .as(interval)
-        .isEqualTo(new ProgressProjector(last).project());
+        .isEqualTo(new ProgressProjector(caseFile, last).project());
   }
 }

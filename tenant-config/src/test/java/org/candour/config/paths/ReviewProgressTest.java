@@ -241,7 +241,7 @@ class ReviewProgressTest {
   @Test
   void on_the_day_of_receipt_the_clock_says_when_day_1_is() {
     assertThat(progress(asked(FRAMEWORK)).clock().orElseThrow().headline())
-        .isEqualTo("Working day 1 of 15 is 3 March 2026");
+        .isEqualTo("15 working days, starting on 3 March 2026");
   }
 
   @Test
@@ -258,11 +258,9 @@ class ReviewProgressTest {
                     set by case: No deadline.
                   publish:
             """);
+    CaseDriver c = decided(yaml, "2026-03-10", "review");
     ReviewProgressRow row =
-        new ProgressProjector(decided(yaml, "2026-03-10", "review").assessment())
-            .project()
-            .reviews()
-            .get(0);
+        new ProgressProjector(c.caseFile(), c.assessment()).project().reviews().get(0);
 
     assertThat(row.returnsReceived()).isEqualTo(1);
   }

@@ -57,13 +57,6 @@ public record MeetingBooking(
         : Optional.empty();
   }
 
-  /** Returns those to offer on the overview: with a deadline, and no meeting yet. */
-  public static List<MeetingBooking> outstanding(CaseView view) {
-    return all(view).stream()
-        .filter(booking -> !booking.booked() && !booking.due().isEmpty())
-        .toList();
-  }
-
   private static MeetingBooking of(CaseView view, String review, StepStatus step) {
     String id = step.step().id();
     return new MeetingBooking(

@@ -1,18 +1,24 @@
 package org.candour.web.cases;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
@@ -30,13 +36,9 @@ public record ReviewPanel(
     String type,
     Origin origin,
     boolean whole,
-    List<DeadlineView> deadlines,
-    List<DeadlineView> met,
-    List<ToDo> todo,
-    List<BlockedStepView> waiting,
+    Steps steps,
     List<Finished> finished,
     List<String> noLongerNeeded,
-    List<AgencyAnswers> returns,
     String ended,
     List<ReasonView> prohibited,
     List<PaperLine> papers) {
@@ -50,7 +52,19 @@ public record ReviewPanel(
   public record Origin(String basis, String opened, String agency) {}
 
   /** A completed step and its date, or the reason why it counts as answered without a response. */
-  public record Finished(String name, String outcome, String when) {}
+  public record Finished(String name, String outcome, String when, List<Badge> timeliness) {}
+
+  /**
+   * The outstanding steps.
+   *
+   * @param stage the name of the current stage; empty if there is none
+   * @param current those of that stage, and any other that can be worked on
+   */
+  public record Steps(String stage, List<StepRow> current, List<StepRow> later) {
+    Stream<StepRow> all() {
+      return Stream.concat(current.stream(), later.stream());
+    }
+  }
 
   static ReviewPanel of(ReviewStatus review, CaseView view, String base, Instant now) {
     String here = base + Urls.of("reviews", review.review());
@@ -61,16 +75,12 @@ public record ReviewPanel(
         review.type().name(),
         new Origin(basis(review, view), review.opened().displayText(), agency),
         view.reads(review.review()),
-        deadlines(review, now, StepDeadline::isOpen),
-        deadlines(review, now, d -> !d.isOpen()),
-        new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now).list(),
-        BlockedStepView.of(review),
-        finished(review),
+        steps(review, view),
+        finished(review, now),
         review.steps().stream()
             .filter(StepStatus::overtaken)
             .map(s -> s.step().taskName())
             .toList(),
-        view.reads(review.review()) ? returns(review, view, here) : List.of(),
         review
             .closed()
             .map(ReviewPanel::ended)
@@ -85,7 +95,7 @@ public record ReviewPanel(
 
   /** Whether any of its steps applies in this case. */
   boolean hasApplicableSteps() {
-    return !(todo.isEmpty() && waiting.isEmpty() && finished.isEmpty());
+    return steps.all().findAny().isPresent() || !finished.isEmpty();
   }
 
   /** Describes the framework version in use and, if the review was migrated, since when. */
@@ -121,17 +131,44 @@ public record ReviewPanel(
         + ").";
   }
 
-  private static List<DeadlineView> deadlines(
-      ReviewStatus review, Instant now, Predicate<StepDeadline> filter) {
-    return DeadlineView.merge(
-        review.due().stream()
-            .filter(filter)
-            .sorted(StepDeadline.SOONEST)
-            .map(d -> DeadlineView.of(d, now))
-            .toList());
+  private static Steps steps(ReviewStatus review, CaseView view) {
+    Optional<ReviewStage> stage =
+        ReviewProgress.of(review, view.assessment().about()).currentStage();
+    List<StepRow> current = new ArrayList<>();
+    List<StepRow> later = new ArrayList<>();
+    for (StepStatus status : review.steps()) {
+      if (status.state() == StepStatus.State.NOT_ASKED
+          || concernsOtherCases(review, status, view)) {
+        continue;
+      }
+      StepRow row = StepRow.of(view, review, status);
+      boolean inStage = stage.filter(found -> found.contains(status.step().id())).isPresent();
+      if (row.hasLinks() || ReviewProgress.isActionable(status) || (inStage && !status.isDone())) {
+        current.add(row);
+      } else if (!status.isDone()) {
+        later.add(row);
+      }
+    }
+    return new Steps(stage.map(ReviewStage::name).orElse(""), current, later);
   }
 
-  private static List<Finished> finished(ReviewStatus review) {
+  /**
+   * Whether a duty of the case waits only for a fact that none of its reviews asks for, as a notice
+   * about a looked-after child does in an adult's case.
+   */
+  private static boolean concernsOtherCases(ReviewStatus review, StepStatus status, CaseView view) {
+    return review.type().isOfCase()
+        && status.state() == StepStatus.State.WAITS
+        && status.step().guard().onlyWhen().stream()
+            .flatMap(Criterion::factIds)
+            .filter(fact -> view.assessment().facts().of(fact) instanceof Value.NotKnown)
+            .anyMatch(
+                fact ->
+                    view.assessment().reviews().stream()
+                        .noneMatch(other -> other.type().referral().facts().contains(fact)));
+  }
+
+  private static List<Finished> finished(ReviewStatus review, Instant now) {
     return review.steps().stream()
         .filter(s -> s.state() == StepStatus.State.MET)
         .map(
@@ -143,25 +180,16 @@ public record ReviewPanel(
                         .silence()
                         .map(silent -> silent.why().message())
                         .or(() -> s.met().map(w -> w.displayText()))
-                        .orElse("")))
+                        .orElse(""),
+                    s.due().stream()
+                        .filter(due -> !due.isOpen() && due.dueBefore().isPresent())
+                        .min(
+                            Comparator.comparing(
+                                    (StepDeadline due) -> due.state() == StepDeadline.State.MET)
+                                .thenComparing(StepDeadline::target))
+                        .map(due -> Badge.of(due, now))
+                        .stream()
+                        .toList()))
         .toList();
-  }
-
-  /**
-   * Returns the answers of the involved agencies, and of all agencies for steps that have been put
-   * to all.
-   */
-  private static List<AgencyAnswers> returns(ReviewStatus review, CaseView view, String here) {
-    Stream<AgencyAnswers> involved =
-        review.steps().stream()
-            .filter(s -> s.step().owner() instanceof Owner.EachInvolvedAgency)
-            .limit(1)
-            .map(s -> AgencyAnswers.ofInvolved(s, view.framework(), here));
-    Stream<AgencyAnswers> every =
-        review.steps().stream()
-            .filter(s -> s.step().owner() instanceof Owner.EveryAgency)
-            .filter(s -> s.state() == StepStatus.State.OPEN || s.state() == StepStatus.State.MET)
-            .map(s -> AgencyAnswers.ofEvery(s, view.framework()));
-    return Stream.concat(involved, every).toList();
   }
 }

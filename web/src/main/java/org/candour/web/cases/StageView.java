@@ -1,12 +1,14 @@
 package org.candour.web.cases;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -19,18 +21,34 @@ import org.candour.engine.progress.ReviewStage;
  * @param state {@code completed}, {@code current}, {@code in-progress}, {@code not-started} or
  *     {@code not-needed}
  * @param note a few words on where the stage has got to; may be empty
+ * @param href where the note leads; empty if it is only text
  */
-public record StageView(String name, String state, String note) {
+public record StageView(String name, String state, String note, String href) {
 
-  public static List<StageView> of(ReviewStatus review, ReviewProgress progress, CaseView view) {
-    return progress.stages().stream()
-        .map(
-            stage ->
-                new StageView(
-                    stage.name(),
-                    stage.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                    note(stage, review, progress, view)))
-        .toList();
+  /**
+   * Describes each stage.
+   *
+   * @param decisionUrl the page of the decision, if the tracker is to name it and link to it;
+   *     otherwise empty
+   */
+  public static List<StageView> of(
+      ReviewStatus review, ReviewProgress progress, CaseView view, String decisionUrl) {
+    LocalDate today = LondonTime.dayOf(view.assessment().about());
+    List<StageView> stages = new ArrayList<>();
+    for (ReviewStage stage : progress.stages()) {
+      Optional<String> decision =
+          progress
+              .outcome()
+              .filter(made -> !decisionUrl.isEmpty() && stage.contains(made.decision().step().id()))
+              .map(made -> made.label() + ", " + CaseDates.brief(made.decided().day(), today));
+      stages.add(
+          new StageView(
+              stage.name(),
+              stage.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+              decision.orElseGet(() -> note(stage, review, progress, view)),
+              decision.isPresent() ? decisionUrl : ""));
+    }
+    return stages;
   }
 
   private static String note(
@@ -50,7 +68,21 @@ public record StageView(String name, String state, String note) {
             () ->
                 meetingDay(stage, review, view)
                     .map(day -> "Meeting " + CaseDates.brief(day, today)))
-        .or(() -> returns(stage))
+        .or(
+            () ->
+                returns(stage)
+                    .filter(
+                        count ->
+                            stage.state() != ReviewStage.State.CURRENT
+                                || progress.phase().isEmpty()))
+        .or(
+            () ->
+                progress
+                    .phase()
+                    .filter(
+                        phase -> stage.state() == ReviewStage.State.CURRENT && phase.contains(", "))
+                    .map(
+                        phase -> Sentence.capitalise(phase.substring(phase.lastIndexOf(", ") + 2))))
         .orElse(stage.state() == ReviewStage.State.IN_PROGRESS ? "In progress" : "");
   }
 

@@ -9,7 +9,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.web.common.ReasonView;
 
 /**
- * View model of all steps of a case, by review, with their prerequisites and outcomes.
+ * View model of a case's tasks and dates, by review.
  *
  * @param caseDuties the panel for the case's own duties, which belong to no review; empty if there
  *     are none
@@ -31,7 +31,8 @@ public record StepsPage(
   public List<String> unassignedTasks() {
     Map<String, List<String>> tasksByRole = new LinkedHashMap<>();
     Stream.concat(caseDuties.stream(), reviews.stream())
-        .flatMap(review -> review.deadlines().stream())
+        .flatMap(review -> review.steps().all())
+        .flatMap(step -> step.deadlines().stream())
         .filter(due -> !due.unassignedReason().isEmpty() && !due.day().isEmpty())
         .forEach(
             due ->

@@ -11,8 +11,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.OrganisationContact;
-import org.candour.domain.journal.AgencyEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
@@ -34,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class CaseOverviewTest {
   static CasePage page(CaseView view, @Nullable String review) {
-    return new CaseOverviewBuilder(view).page(true, review, returns(view));
+    return new CaseOverviewBuilder(view).page(true, review, returns(view), Optional.empty());
   }
 
   /** Gives the first agency a contact, whom only the business unit is told about. */
@@ -95,8 +93,10 @@ class CaseOverviewTest {
     for (CasePageFixture fixture : withOverdueReturns()) {
       CasePage page = page(fixture.view(), null);
 
-      assertThat(page.tasks().next().get(0).name()).isEqualTo("Chase 3 overdue returns");
-      assertThat(page.tasks().next().get(0).href().split("&chase=", -1)).hasSize(4);
+      assertThat(Stream.concat(page.tasks().next().stream(), page.tasks().others().stream()))
+          .filteredOn(task -> task.name().equals("Chase the overdue returns"))
+          .singleElement()
+          .satisfies(chase -> assertThat(chase.href().split("&chase=", -1)).hasSize(4));
       assertThat(page.returns().get(0).heading()).endsWith("0 of 3 received");
       assertThat(html(fixture.view(), page))
           .contains("01632 960 412", ">Chase<", ">Add a contact<");
@@ -122,7 +122,7 @@ class CaseOverviewTest {
     ReviewProgress progress =
         new ReviewProgress(stages, Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
-    assertThat(StageView.of(review, progress, view).get(1).note()).isEqualTo("0 of 3 received");
+    assertThat(StageView.of(review, progress, view, "").get(1).note()).isEqualTo("0 of 3 received");
   }
 
   @Test
@@ -190,7 +190,10 @@ class CaseOverviewTest {
   void a_broken_hash_chain_is_reported() {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
 
-    assertThat(html(view, new CaseOverviewBuilder(view).page(false, null, returns(view))))
+    assertThat(
+            html(
+                view,
+                new CaseOverviewBuilder(view).page(false, null, returns(view), Optional.empty())))
         .contains("integrity check");
     assertThat(html(view, page(view, null))).doesNotContain("integrity check");
   }
@@ -207,24 +210,5 @@ class CaseOverviewTest {
           .doesNotHaveDuplicates()
           .allMatch(x -> x > 0 && x < 100);
     }
-  }
-
-  @Test
-  void collating_is_not_offered_before_any_return_has_arrived() {
-    CasePageFixture fixture =
-        CasePageFixture.all()
-            .filter(
-                each ->
-                    each.type.step("collated").isPresent()
-                        && each.type.step("summaries-requested").isPresent())
-            .findFirst()
-            .orElseThrow();
-    fixture.with(
-        new AgencyEvent.AgenciesNamed(
-            "review-1", Set.of(fixture.framework.agencies().keySet().iterator().next())),
-        new ProgressEvent.StepDone(
-            "review-1", "summaries-requested", Optional.empty(), Optional.empty(), Map.of()));
-
-    assertThat(html(fixture.view(), page(fixture.view(), null))).doesNotContain("Collate");
   }
 }

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.PaperView;
@@ -47,7 +50,7 @@ class CasePageFactoryTest {
     assertTrue(begun.contains("Child &lt;F&gt;"), begun);
     assertFalse(begun.contains("Invented <b>"), begun);
     String further = stepsPage(scenes.advance());
-    assertEquals(scenes.anyDone(), further.contains(">Completed</h3>"), further);
+    assertEquals(scenes.anyDone(), further.contains(">Completed: "), further);
   }
 
   /** Emails, work lists and API clients link to these anchors. */
@@ -84,14 +87,24 @@ class CasePageFactoryTest {
     assertFalse(html.contains(">Recorded<"), html);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void draw_the_timeline_and_say_the_same_as_a_table(CasePageFixture scenes) {
-    CaseView view = scenes.advance().view();
-    TimelinePage page = TimelinePage.of(view, CaseHeader.of(view, "/timeline"));
-    String html =
-        TestPageRenderer.page("cases/timeline.vm", CaseHeader.subpage(view, "Timeline"), page);
-    assertTrue(page.drawn() == html.contains("<svg class=\"app-gantt\""), html);
+  @Test
+  void list_a_duty_about_children_only_in_a_childs_case() {
+    Map<Boolean, List<String>> pages =
+        CasePageFixture.all()
+            .filter(fixture -> fixture.framework.partnership().value().equals("dudley"))
+            .filter(
+                fixture ->
+                    Set.of("child-rapid-review", "safeguarding-adult-review")
+                        .contains(fixture.type.id()))
+            .collect(
+                Collectors.partitioningBy(
+                    fixture -> fixture.type.id().startsWith("child"),
+                    Collectors.mapping(
+                        fixture -> stepsPage(fixture.notKnowing("looked-after")),
+                        Collectors.toList())));
+
+    assertTrue(pages.get(true).get(0).contains("Ofsted"));
+    assertFalse(pages.get(false).get(0).contains("Ofsted"));
   }
 
   @ParameterizedTest

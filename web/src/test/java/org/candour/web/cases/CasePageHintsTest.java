@@ -101,7 +101,7 @@ class CasePageHintsTest {
     assertTrue(page.contains("Tasks for the whole case"));
     assertTrue(page.contains("/duties/told/do\""));
     assertTrue(overview("manager").contains("/duties/told/do\""));
-    assertTrue(page.contains("Deadlines<span class=\"govuk-visually-hidden\"> of the case itself"));
+    assertTrue(page.contains("Tasks and dates: The case as a whole"));
   }
 
   @Test

@@ -18,7 +18,6 @@ import org.candour.domain.time.AtInstant;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.MeetingBooking;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
@@ -107,7 +106,7 @@ class MeetingPageFactoryTest {
         TestPageRenderer.page("meetings/case.vm", CaseHeader.subpage(view, "Meetings"), page);
     assertThat(page.bookings()).allSatisfy(booking -> assertThat(html).contains(booking.href()));
     if (view.assessment().reviews().get(0).type().concept().toString().contains("rapid review")) {
-      assertThat(MeetingBooking.outstanding(view)).hasSize(1);
+      assertThat(page.bookings()).isNotEmpty();
     }
   }
 

@@ -58,7 +58,10 @@ public record HomeResponse(
             .map(WorkListResponse.Row::of)
             .toList(),
         OpenTaskResponse.all(view.tasks().undated()),
-        OpenTaskResponse.all(view.pending().approvals()),
+        OpenTaskResponse.all(
+            view.pending().approvals().stream()
+                .filter(listed -> listed.task().kind().isStep())
+                .toList()),
         reviews.total(),
         reviews.pastLimit(),
         reviews.overdueReturns(),

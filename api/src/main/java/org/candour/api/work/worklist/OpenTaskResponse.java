@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.cases.ReviewProgressResponse;
 import org.candour.application.common.request.ListRows;
-import org.candour.application.common.store.progress.OpenTaskRow;
+import org.candour.engine.tasks.Task;
 
 /**
  * A task that can be done now.
  *
  * @param review absent for a duty of the case itself
+ * @param step the id of its step or, for a task on a document, of that document
  * @param owes the code of its owner
  */
 public record OpenTaskResponse(
@@ -23,18 +24,18 @@ public record OpenTaskResponse(
     Optional<Instant> dueBefore,
     LocalDate waitingSince) {
 
-  static OpenTaskResponse of(String reference, OpenTaskRow task) {
+  static OpenTaskResponse of(String reference, Task task) {
     return new OpenTaskResponse(
         reference,
         ReviewProgressResponse.present(task.review()),
         task.step(),
         task.name(),
-        task.responsibleParty(),
-        task.dueAt(),
-        task.waitingSince());
+        task.owner().code(),
+        task.dueBefore(),
+        task.timing().since());
   }
 
   static List<OpenTaskResponse> all(List<ListRows.OpenTask> tasks) {
-    return tasks.stream().map(task -> of(task.reference(), task.row())).toList();
+    return tasks.stream().map(task -> of(task.reference(), task.task())).toList();
   }
 }

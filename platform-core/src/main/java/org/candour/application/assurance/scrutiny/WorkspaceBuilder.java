@@ -14,8 +14,7 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.application.reviews.actions.AssignedActionQuery;
-import org.candour.application.reviews.reports.ReportService;
-import org.candour.application.work.worklist.OpenTaskQuery;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Value;
@@ -30,7 +29,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.RecurringObligation;
-import org.candour.engine.reports.ReportTask;
 import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
 
@@ -149,10 +147,7 @@ record WorkspaceBuilder(RequestContext request) {
   private List<ScrutinyWorkspace.Task> caseTasks(List<ScrutinyAuditView> audits) {
     WorkListQueries lists = new WorkListQueries(request);
     AccessScope scope = lists.owingScope();
-    List<String> agencies =
-        request.caller().agencies().stream()
-            .map(request.caller().framework().register()::agencyName)
-            .toList();
+
     List<String> underWay =
         audits.stream()
             .filter(audit -> audit.submitted().isEmpty())
@@ -163,7 +158,7 @@ record WorkspaceBuilder(RequestContext request) {
         .firstTasks(scope, new AssignedActionQuery(lists.request()), MAX_TASKS_READ)
         .rows()
         .stream()
-        .filter(row -> !row.reference().isEmpty() && !agencies.contains(row.responsiblePartyName()))
+        .filter(row -> !row.reference().isEmpty())
         .forEach(
             row ->
                 tasks.add(
@@ -171,14 +166,13 @@ record WorkspaceBuilder(RequestContext request) {
                         row.reference(),
                         row.stepName(),
                         Optional.of(LondonTime.lastDay(row.dueBefore())))));
-    ReportService.tasks(request).stream()
-        .filter(task -> task.kind() == ReportTask.Kind.WRITE_SECTION)
-        .forEach(task -> tasks.add(caseTask(task.reference(), task.name(), task.dueDate())));
-    new OpenTaskQuery(request, scope)
+
+    new TaskQuery(request, scope)
         .undated(true, MAX_TASKS_READ).stream()
-            .filter(task -> task.agency().isEmpty() && !underWay.contains(task.reference()))
+            .filter(task -> !underWay.contains(task.reference()))
             .forEach(
-                task -> tasks.add(caseTask(task.reference(), task.row().name(), Optional.empty())));
+                task ->
+                    tasks.add(caseTask(task.reference(), task.task().name(), Optional.empty())));
     return tasks.stream()
         .distinct()
         .sorted(Comparator.comparing(task -> task.due().orElse(LocalDate.MAX)))

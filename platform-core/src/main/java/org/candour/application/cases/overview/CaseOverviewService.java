@@ -1,5 +1,6 @@
 package org.candour.application.cases.overview;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
@@ -11,6 +12,10 @@ import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.StepStatus;
 
 /** Reads what a case's overview page shows, in one transaction. */
 public record CaseOverviewService(QueryRunner queries) {
@@ -20,8 +25,13 @@ public record CaseOverviewService(QueryRunner queries) {
    * @param intact whether the hash chain of its journal verifies
    * @param respondents who can respond for each agency whose return is outstanding; empty outside
    *     the business unit
+   * @param contacts contact with the family, once it has begun and if the reader handles it
    */
-  public record CaseOverview(CaseView view, boolean intact, Map<String, Respondents> respondents) {}
+  public record CaseOverview(
+      CaseView view,
+      boolean intact,
+      Map<String, Respondents> respondents,
+      Optional<ContactsView> contacts) {}
 
   /** Returns the current view of a case with its journal verified, and logs the access. */
   public Optional<CaseOverview> view(TenantUser user, String reference) {
@@ -29,12 +39,31 @@ public record CaseOverviewService(QueryRunner queries) {
         user,
         ReadKind.CASE,
         reference,
-        (request, opened) ->
-            Optional.of(
-                new CaseOverview(
-                    CaseService.currentView(request, opened),
-                    isIntact(request, opened.row().id()),
-                    ReturnRequestService.outstandingRespondents(request, opened))));
+        (request, opened) -> {
+          CaseView view = CaseService.currentView(request, opened);
+          return Optional.of(
+              new CaseOverview(
+                  view,
+                  isIntact(request, opened.row().id()),
+                  ReturnRequestService.outstandingRespondents(request, opened),
+                  contacts(request, opened, view)));
+        });
+  }
+
+  private static Optional<ContactsView> contacts(
+      RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
+    boolean begun =
+        view.assessment().all().stream()
+            .flatMap(review -> review.steps().stream())
+            .filter(step -> step.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER))
+            .anyMatch(
+                step ->
+                    step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET);
+    return begun
+            && Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+                .handlesContacts()
+        ? Optional.of(ContactsView.of(view, opened.caseFile(), List.of()))
+        : Optional.empty();
   }
 
   private static boolean isIntact(RequestContext request, String id) {

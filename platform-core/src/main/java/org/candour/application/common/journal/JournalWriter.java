@@ -26,8 +26,11 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.WorkListItem;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.proof.ByteString;
 
 /** Appends validated entries to a journal and updates the projections that lists read. */
@@ -36,10 +39,10 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
    * The pseudo-step of a deadline row that asks the business unit to recheck an entry. No real step
    * has this id.
    */
-  public static final String LOOK = "look at it";
+  public static final String LOOK = CaseTasks.RECHECK;
 
   /** The owner code of the business unit. */
-  public static final String UNIT = "business unit";
+  public static final String UNIT = TaskOwner.BUSINESS_UNIT.code();
 
   /** The status of a case that was opened by mistake. */
   public static final String MISTAKE = "opened-by-mistake";
@@ -124,11 +127,11 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
       Assessment assessment,
       ByteString head,
       CaseAccessProjection projection,
-      WorkingCalendar calendar) {
-    CaseRow row = row(id, assessment, due(assessment), head, calendar);
+      CaseFile caseFile) {
+    CaseRow row = row(id, assessment, due(assessment), head, caseFile.calendar());
     tx.cases().open(partnership, row);
     tx.parties().add(partnership, id, projection);
-    new ProgressProjector(assessment).write(tx, partnership, row);
+    new ProgressProjector(caseFile, assessment).write(tx, partnership, row);
     return row;
   }
 
@@ -137,11 +140,11 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
       Assessment assessment,
       ByteString head,
       CaseAccessProjection projection,
-      WorkingCalendar calendar) {
+      CaseFile caseFile) {
     List<DueRow> due = due(assessment);
-    CaseRow row = row(id, assessment, due, head, calendar);
+    CaseRow row = row(id, assessment, due, head, caseFile.calendar());
     tx.cases().update(partnership, row, projection, due);
-    new ProgressProjector(assessment).write(tx, partnership, row);
+    new ProgressProjector(caseFile, assessment).write(tx, partnership, row);
   }
 
   private CaseRow row(

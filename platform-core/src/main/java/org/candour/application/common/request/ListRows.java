@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.domain.time.EventTime;
 
@@ -83,12 +82,11 @@ public final class ListRows {
   public record ReviewLine(String typeName, ReviewProgressRow progress) {}
 
   /**
-   * A task from the projection of open tasks.
+   * A task in a list that spans cases.
    *
    * @param subject the name or initials of the case's subject; may be empty
-   * @param agency the name of the agency that owes it; empty for any other owner
    */
-  public record OpenTask(String reference, String subject, OpenTaskRow row, String agency) {}
+  public record OpenTask(String reference, String subject, org.candour.engine.tasks.Task task) {}
 
   /**
    * Where a search matched a case.

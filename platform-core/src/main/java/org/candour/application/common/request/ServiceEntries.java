@@ -81,6 +81,6 @@ public record ServiceEntries(
             after,
             left.head(),
             CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-            caseFile.calendar());
+            caseFile);
   }
 }

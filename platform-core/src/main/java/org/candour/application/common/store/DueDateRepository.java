@@ -22,6 +22,9 @@ public interface DueDateRepository {
   /** Returns a subject's deadlines, soonest first. */
   List<DueRow> of(PartnershipId partnership, String subject);
 
+  /** Returns the deadlines of these bodies' journals, which belong to no case, soonest first. */
+  List<DueRow> ofBodies(PartnershipId partnership, List<String> subjects);
+
   /** Counts the matching deadlines in cases that the caller has access to. */
   long count(PartnershipId partnership, AccessScope scope, DueFilter filter);
 

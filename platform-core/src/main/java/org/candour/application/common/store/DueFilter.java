@@ -51,4 +51,12 @@ public record DueFilter(
   public DueFilter owedBy(Set<String> owes) {
     return new DueFilter(from, before, Optional.of(owes), not);
   }
+
+  /** Whether a row meets every criterion. */
+  public boolean matches(DueRow row) {
+    return from.filter(row.dueAt()::isBefore).isEmpty()
+        && before.map(row.dueAt()::isBefore).orElse(true)
+        && responsibleParty.map(owners -> owners.contains(row.responsibleParty())).orElse(true)
+        && !not.equals(Optional.of(row.state()));
+  }
 }

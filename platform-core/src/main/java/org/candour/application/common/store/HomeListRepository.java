@@ -13,8 +13,7 @@ public interface HomeListRepository {
     ACCESS_REQUESTS,
     SUBMITTED_DRAFTS,
     RETURNED_DRAFTS,
-    REPORT_TASKS,
-    COMMENT_TASKS,
+
     DISCLOSURE_TASKS,
     MINUTES,
     RETURN_APPROVALS,

@@ -3,6 +3,7 @@ package org.candour.application.messaging.mail;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,6 +18,8 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 
 /**
  * Notifies the users to whom new entries assign a task in a case. The author of the entries and
@@ -39,15 +42,23 @@ public record AssignmentNotifier(
     if (noRecipients || entries.isEmpty()) {
       return;
     }
+    List<JournalEntry> earlier = all.subList(0, all.size() - entries.size());
     Set<String> before =
-        known.or(() -> before(all.subList(0, all.size() - entries.size()))).stream()
-            .flatMap(then -> PendingTask.in(then).stream())
-            .map(PendingTask::code)
+        known.or(() -> before(earlier)).stream()
+            .flatMap(then -> new CaseTasks(caseFile(earlier), then).all().stream())
+            .filter(task -> isEmailed(task, context.now()))
+            .map(Task::code)
             .collect(Collectors.toSet());
+    Map<Boolean, List<Task>> byNovelty =
+        new CaseTasks(caseFile(all), after)
+            .all().stream()
+                .filter(task -> isEmailed(task, context.now()))
+                .collect(Collectors.partitioningBy(task -> !before.contains(task.code())));
+    List<Task> continuing = byNovelty.getOrDefault(false, List.of());
     String place = Long.toString(entries.get(entries.size() - 1).sequence());
     TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
-    PendingTask.in(after).stream()
-        .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
+    byNovelty
+        .getOrDefault(true, List.of())
         .forEach(task -> enqueueTask(task, recipients, MailKind.YOURS, place));
     FamilyContactNotifier.enqueue(context, caseId, entries);
     AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
@@ -63,7 +74,17 @@ public record AssignmentNotifier(
     entries.stream()
         .filter(
             entry -> entry.event() instanceof AgenciesAsked agenciesAsked && agenciesAsked.again())
-        .forEach(entry -> reminded((AgenciesAsked) entry.event(), recipients, entry.sequence()));
+        .forEach(
+            entry ->
+                reminded((AgenciesAsked) entry.event(), continuing, recipients, entry.sequence()));
+  }
+
+  /**
+   * Whether a task is announced by the general email. Tasks on documents have emails of their own,
+   * and the policy says who is told that a return is overdue.
+   */
+  public static boolean isEmailed(Task task, Instant now) {
+    return task.isCurrent(now) && task.kind().isStep() && task.kind() != Task.Kind.CHASE;
   }
 
   /** Notifies every recipient of a notice, whether or not they have access to the case. */
@@ -77,21 +98,15 @@ public record AssignmentNotifier(
             Long.toString(sequence));
   }
 
-  private void reminded(AgenciesAsked agenciesAsked, TaskRecipients recipients, long sequence) {
-    PendingTask.in(after).stream()
-        .filter(
-            task ->
-                task.review().equals(agenciesAsked.review())
-                    && task.step().equals(agenciesAsked.step()))
-        .filter(
-            task ->
-                task.owner() instanceof Owner.OfAgency ofAgency
-                    && agenciesAsked.agencies().contains(ofAgency.agency()))
+  private void reminded(
+      AgenciesAsked asked, List<Task> tasks, TaskRecipients recipients, long sequence) {
+    tasks.stream()
+        .filter(task -> task.review().equals(asked.review()) && task.step().equals(asked.step()))
+        .filter(task -> task.owner().agency().filter(asked.agencies()::contains).isPresent())
         .forEach(task -> enqueueTask(task, recipients, MailKind.REMINDED, Long.toString(sequence)));
   }
 
-  private void enqueueTask(
-      PendingTask task, TaskRecipients recipients, MailKind kind, String occurrence) {
+  private void enqueueTask(Task task, TaskRecipients recipients, MailKind kind, String occurrence) {
     mailEnqueuer().enqueue(recipients.of(task), kind, caseId, task.code(), occurrence);
     new TeamMailboxNotifier(mailEnqueuer())
         .enqueue(task, kind, caseId, occurrence, context.person());

@@ -6,6 +6,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.documents.CommentTask;
 
 /** Emails the members who are sent a draft, and its author when the first comment arrives. */
@@ -16,8 +17,15 @@ public final class CommentNotifier {
 
   /** Queues at most one email for each person and circulation. */
   public static void enqueue(
-      CommandContext context, String caseId, List<JournalEntry> appended, List<CommentTask> tasks) {
-    for (CommentTask task : tasks) {
+      CommandContext context,
+      String caseId,
+      List<JournalEntry> appended,
+      List<JournalEntry> journal,
+      Assessment after) {
+    if (appended.stream().noneMatch(entry -> entry.event() instanceof CommentEvent)) {
+      return;
+    }
+    for (CommentTask task : CommentTask.in(context.data().asCaseFile(caseId, journal), after)) {
       if (!task.person().equals(context.person())
           && appended.stream().anyMatch(entry -> causes(entry, task))) {
         MailEnqueuer.of(context.request())

@@ -18,6 +18,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -122,9 +123,10 @@ record PolicyRecipientMailRenderer(
             .map(ActionStatus::by)
             .sorted()
             .toList();
+    CaseTasks tasks = new CaseTasks(caseFile, loaded.assessment());
     boolean hasTasks =
-        PendingTask.in(loaded.assessment()).stream()
-            .anyMatch(task -> task.isFor(row.person(), caseFile, authority, loaded.assessment()));
+        tasks.all().stream()
+            .anyMatch(task -> task.isCurrent(now) && tasks.isFor(task, row.person()));
     return item(
         review.type().name() + " decision",
         "Thank you for contributing to this review. "

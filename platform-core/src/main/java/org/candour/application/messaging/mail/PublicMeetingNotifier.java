@@ -13,8 +13,10 @@ import org.candour.engine.meetings.BusinessAgenda;
 public record PublicMeetingNotifier(MailEnqueuer context) {
   private static final String ABOUT = "public/";
 
-  static boolean handles(String about) {
-    return about.startsWith(ABOUT);
+  /** A review may have the id "public", so the subject must be a body's journal too. */
+  static boolean handles(OutboxRow row) {
+    return row.about().startsWith(ABOUT)
+        && row.subject().equals(Ids.ofBody(row.about().split("/", -1)[1]));
   }
 
   public void enqueue(PersonId checker, String body, String meeting, long sequence) {

@@ -5,13 +5,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.candour.application.common.request.CommandContext;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -34,15 +38,29 @@ public final class TaskRecipients {
     this.access = Engine.accessChecker(caseFile, assessment);
   }
 
-  public List<PersonId> of(PendingTask task) {
-    MailEnqueuer mail = MailEnqueuer.of(context.request());
+  List<PersonId> of(Task task) {
+    CaseTasks tasks = new CaseTasks(caseFile, assessment);
+    return matching(person -> tasks.isFor(task, person));
+  }
+
+  /**
+   * Returns those who act for the party that owes a step: an agency's staff, or a body's members.
+   */
+  public List<PersonId> of(PendingTask step) {
     Authority authority =
         Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    boolean ofAgency = step.owner() instanceof Owner.OfAgency;
+    return matching(
+        person ->
+            step.isFor(person, caseFile, authority, assessment)
+                && !(ofAgency && authority.isBusinessUnit(person)));
+  }
+
+  private List<PersonId> matching(Predicate<PersonId> isOwner) {
+    MailEnqueuer mail = MailEnqueuer.of(context.request());
     return mail.reachablePeople().stream()
         .filter(person -> !person.equals(context.person()))
-        .filter(
-            person ->
-                mail.isFor(person, owner -> task.isFor(owner, caseFile, authority, assessment)))
+        .filter(person -> mail.isFor(person, isOwner))
         .filter(person -> hasAccess.computeIfAbsent(person, key -> access.apply(key).open()))
         .sorted(Comparator.comparing(PersonId::value))
         .toList();

@@ -8,7 +8,7 @@ import org.candour.domain.body.Organisation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.participants.PendingTask;
+import org.candour.engine.tasks.Task;
 
 /**
  * Sends an organisation's team mailbox a copy of each request and chase. The outbox holds rows for
@@ -22,7 +22,7 @@ record TeamMailboxNotifier(MailEnqueuer context) {
   }
 
   /** Enqueues a separate email if the task's owner is an organisation with a team mailbox. */
-  void enqueue(PendingTask task, MailKind kind, String caseId, String occurrence, PersonId author) {
+  void enqueue(Task task, MailKind kind, String caseId, String occurrence, PersonId author) {
     if (SandboxId.isSandbox(context.partnership())
         || organisation(task.code()).flatMap(Organisation::mailbox).isEmpty()) {
       return;
@@ -65,7 +65,7 @@ record TeamMailboxNotifier(MailEnqueuer context) {
             + sender.contactPhrase()
             + ".";
     Optional<MailItem> task =
-        new MailItemRenderer(context, sender)
+        new TaskMailRenderer(context, sender)
             .outstandingTask(row, row.about().substring(PREFIX.length()));
     return task.map(
         item ->

@@ -16,6 +16,7 @@ import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.progress.ProgressRepository;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.reporting.summary.SummaryProjector;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
@@ -100,7 +101,9 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
         Assessment assessment = Engine.assess(cases.get(i).caseFile(), now, now);
-        new ProgressProjector(assessment).write(tx, partnership, rows.get(i));
+        new ProgressProjector(cases.get(i).caseFile(), assessment)
+            .write(tx, partnership, rows.get(i));
+        tx.repository(TaskRepository.class).markCurrent(partnership, rows.get(i).id());
         LearningProjector.backfill(
             tx, partnership, rows.get(i).id(), cases.get(i).caseFile().journal(), assessment);
       }

@@ -110,7 +110,7 @@ public class DeadlineRecalculator {
                   after,
                   loaded.journal().head(),
                   CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-                  caseFile.calendar());
+                  caseFile);
           return true;
         });
   }

@@ -13,8 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.MeetingRow;
-import org.candour.application.common.store.progress.OpenTaskRow;
-import org.candour.application.common.store.progress.ProgressRepository;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -30,6 +29,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.Task;
 
 /** Finds what waits for the reader or, for those who serve and scrutinise it, for the board. */
 final class WaitingItems {
@@ -108,24 +108,28 @@ final class WaitingItems {
                     row -> row));
     List<String> cases =
         open.keySet().stream().map(SummaryRepository.ReviewKey::caseId).distinct().toList();
-    Map<String, List<OpenTaskRow>> tasks =
-        request.tx().repository(ProgressRepository.class).tasksOf(request.partnership(), cases);
-    record Waiting(ReviewSummary review, OpenTaskRow task) {}
+    Map<String, List<Task>> tasks =
+        request.tx().repository(TaskRepository.class).ofCases(request.partnership(), cases);
+    record Waiting(ReviewSummary review, Task task) {}
     return open.values().stream()
         .flatMap(
             review ->
                 tasks.getOrDefault(review.subject(), List.of()).stream()
-                    .filter(task -> task.review().equals(review.review()))
+                    .filter(
+                        task ->
+                            task.review().equals(review.review())
+                                && task.kind().isStep()
+                                && task.kind() != Task.Kind.BOOK_AHEAD)
                     .map(task -> new Waiting(review, task)))
         .sorted(
-            Comparator.comparing((Waiting item) -> item.task().dueAt().orElse(Instant.MAX))
+            Comparator.comparing((Waiting item) -> item.task().dueBefore().orElse(Instant.MAX))
                 .thenComparing(item -> item.review().reference())
                 .thenComparing(item -> item.task().review()))
         .flatMap(item -> decision(item.review(), item.task()).stream())
         .toList();
   }
 
-  private Optional<Decision> decision(ReviewSummary review, OpenTaskRow task) {
+  private Optional<Decision> decision(ReviewSummary review, Task task) {
     return framework
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
@@ -133,7 +137,7 @@ final class WaitingItems {
         .map(step -> new Decision(step.owner().code(), item(review, task, step)));
   }
 
-  private static BoardOverview.Item item(ReviewSummary review, OpenTaskRow task, Step step) {
+  private static BoardOverview.Item item(ReviewSummary review, Task task, Step step) {
     boolean signOff =
         step.questions().stream().anyMatch(question -> question.document().signsOff().isPresent());
     String phase =
@@ -146,12 +150,12 @@ final class WaitingItems {
     String recommendations =
         signOff && count > 0 ? " It makes " + Plural.count(count, "recommendation") + "." : "";
     String deadline =
-        task.dueAt()
+        task.dueBefore()
             .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
             .orElse("");
     return new BoardOverview.Item(
         signOff ? "To sign off" : "To decide",
-        review.reference() + ": " + Sentence.uncapitalise(task.name()),
+        review.reference() + ": " + Sentence.uncapitalise(step.taskName()),
         phase + "." + recommendations + deadline,
         review.path());
   }

@@ -19,8 +19,8 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.documents.CommentTaskRepository;
 import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
@@ -28,6 +28,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.documents.CommentTask;
+import org.candour.engine.tasks.Task;
 
 /**
  * Queries on the documents of a case, and commands on their comments. {@link AttachmentService}
@@ -133,11 +134,7 @@ public record DocumentService(
 
   /** Returns the caller's tasks within an existing request. */
   public static List<CommentTask> tasks(RequestContext request) {
-    return request
-        .tx()
-        .repository(CommentTaskRepository.class)
-        .casesOf(request.partnership(), request.person())
-        .stream()
+    return TaskQuery.of(request).casesWith(Task.Kind.COMMENT, Task.Kind.ANSWER_COMMENTS).stream()
         .filter(request::hasAccess)
         .map(caseId -> request.data().cases().load(caseId, request.now()))
         .flatMap(loaded -> CommentTask.in(loaded.caseFile(), loaded.assessment()).stream())

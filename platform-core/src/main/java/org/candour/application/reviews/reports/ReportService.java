@@ -16,10 +16,14 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.reports.ReportTaskRepository;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.tasks.Task;
 
 /** Commands and queries on the report that a review sends to an outside body. */
 public record ReportService(CommandRunner runner, QueryRunner queries) {
@@ -112,38 +116,28 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
   /** Returns the caller's report tasks within an existing request. */
   public static List<ReportTask> tasks(RequestContext request) {
     List<ReportTask> tasks = new ArrayList<>();
-    for (ReportTaskRepository.ReportKey key :
-        request
-            .tx()
-            .repository(ReportTaskRepository.class)
-            .assignedTo(request.partnership(), request.person())) {
-      String review = key.review().split("/", 2)[0];
-      if (key.review().startsWith(review + ReportTaskRepository.SECTION)) {
-        if (request.hasAccess(key.caseId())) {
-          LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
-          tasks.addAll(
-              ReportTask.ofSections(
-                  loaded.assessment(), loaded.journal().entries(), request.person()));
-        }
-      } else if (request.reads(key.caseId(), review)) {
-        LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
-        if (!review.equals(key.review())) {
+    for (String caseId :
+        TaskQuery.of(request)
+            .casesWith(
+                Task.Kind.SIGN_OFF_REPORT,
+                Task.Kind.CHANGE_REPORT,
+                Task.Kind.RELEASE,
+                Task.Kind.WRITE_SECTION)) {
+      LoadedCase loaded = request.data().cases().load(caseId, request.now());
+      Assessment assessment = loaded.assessment();
+      String reference = assessment.reference().orElseThrow();
+      List<JournalEntry> journal = loaded.journal().entries();
+      for (ReviewStatus review : assessment.reviews()) {
+        if (request.reads(caseId, review.review())) {
+          ReportTask.of(reference, assessment, journal, review.review(), request.person())
+              .ifPresent(tasks::add);
           tasks.addAll(
               ReportTask.ofReleases(
-                  loaded.assessment().reference().orElseThrow(),
-                  loaded.assessment(),
-                  loaded.journal().entries(),
-                  review,
-                  request.person()));
-          continue;
+                  reference, assessment, journal, review.review(), request.person()));
         }
-        ReportTask.of(
-                loaded.assessment().reference().orElseThrow(),
-                loaded.assessment(),
-                loaded.journal().entries(),
-                key.review(),
-                request.person())
-            .ifPresent(tasks::add);
+      }
+      if (request.hasAccess(caseId)) {
+        tasks.addAll(ReportTask.ofSections(assessment, journal, request.person()));
       }
     }
     return tasks.stream().distinct().toList();

@@ -18,15 +18,14 @@ import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.reviews.actions.AssignedActionQuery;
-import org.candour.application.reviews.documents.DocumentService;
-import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.work.worklist.ListService;
-import org.candour.application.work.worklist.OpenTaskQuery;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.VisibleProgress;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.ReviewTimeliness;
+import org.candour.engine.tasks.Task;
 
 /**
  * Builds the {@link HomeView}, running only the queries that the caller's role needs.
@@ -45,7 +44,6 @@ record HomeQuery(
   /** The tasks shown to an agency contact, whose home page is only their tasks. */
   private static final int REQUESTS = 25;
 
-  private static final int MAX_APPROVALS = 100;
   private static final int NEWCOMER_DAYS = 14;
   private static final int CALENDAR_DAYS = 37;
   private static final int MEMBER_MEETING_DAYS = 120;
@@ -112,7 +110,7 @@ record HomeQuery(
   HomeView.Tasks tasks(int maximum) {
     ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, maximum);
     List<ListRows.OpenTask> undated =
-        new OpenTaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
+        new TaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
     return new HomeView.Tasks(
         dated.rows(),
         undated.stream().limit(maximum).toList(),
@@ -129,9 +127,10 @@ record HomeQuery(
         withRows.contains(HomeList.SUBMITTED_DRAFTS)
             ? new PolicyApprovers(request).toApprove()
             : Optional.empty(),
-        withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of(),
-        withRows.contains(HomeList.REPORT_TASKS) ? ReportService.tasks(request) : List.of(),
-        withRows.contains(HomeList.COMMENT_TASKS) ? DocumentService.tasks(request) : List.of());
+        withApprovals
+            ? new TaskQuery(request, to)
+                .ofKinds(Task.Kind.APPROVE, Task.Kind.SIGN_OFF_REPORT, Task.Kind.RELEASE)
+            : List.of());
   }
 
   private List<HomeView.AgencyCount> overdueActions() {

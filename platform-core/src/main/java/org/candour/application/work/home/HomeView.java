@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
-import org.candour.engine.documents.CommentTask;
-import org.candour.engine.reports.ReportTask;
 
 /**
  * Everything on a user's home page. Parts that do not apply to their role are empty.
@@ -41,17 +39,13 @@ public record HomeView(
    * What is waiting for the user's answer.
    *
    * @param policyVersion the policy version that they are asked to approve
-   * @param approvals a chair's endorsements and individual decisions
-   * @param reports the reports that they have to sign off or change
-   * @param drafts the drafts that they have to comment on, or whose comments they have to answer
+   * @param approvals their tasks to endorse, decide, sign off or confirm
    */
   public record Pending(
       List<ListRows.RequestRow> accessRequests,
       List<ListRows.ToConfirm> records,
       Optional<Integer> policyVersion,
-      List<ListRows.OpenTask> approvals,
-      List<ReportTask> reports,
-      List<CommentTask> drafts) {}
+      List<ListRows.OpenTask> approvals) {}
 
   /**
    * The user's next meeting.

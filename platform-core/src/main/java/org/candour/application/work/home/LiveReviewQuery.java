@@ -3,36 +3,32 @@ package org.candour.application.work.home;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseMeetingRow;
-import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.MeetingRow;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.work.worklist.SubjectLabels;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.VisibleProgress;
 import org.candour.application.work.worklist.WorkListQueries;
-import org.candour.domain.body.Register;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Lateness;
-import org.candour.engine.reports.ReportTask;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 
 /** Finds the most urgent live reviews with a fixed number of bounded queries. */
 record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
@@ -78,7 +74,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         rows,
         total,
         clocks.passed(),
-        progress.countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
+        request()
+            .tx()
+            .repository(TaskRepository.class)
+            .countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
         clocks.ending().stream().flatMap(this::limit).toList(),
         clocks.ending().size() == MAX_LIMITS);
   }
@@ -103,52 +102,14 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .ofCases(
                 request().partnership(),
                 visible.stream().map(review -> review.inCase().id()).toList());
-    Map<String, StoredCase> reporting = casesWithReportToSend(visible);
+
     return visible.stream()
         .filter(review -> review.row().phase() != Phase.COMPLETED)
-        .map(review -> row(review, meetings, reporting))
+        .map(review -> row(review, meetings))
         .toList();
   }
 
-  /** A report's status is not projected, so these cases are read, in one batch. */
-  private Map<String, StoredCase> casesWithReportToSend(List<VisibleProgress.Review> visible) {
-    List<CaseRow> cases =
-        visible.stream()
-            .filter(review -> sendingTask(review).isPresent())
-            .map(VisibleProgress.Review::inCase)
-            .distinct()
-            .toList();
-    Map<String, StoredCase> files = new HashMap<>();
-    if (!cases.isEmpty()) {
-      List<StoredCase> stored = request().data().cases().listed(cases);
-      for (int i = 0; i < cases.size(); i++) {
-        files.put(cases.get(i).id(), stored.get(i));
-      }
-    }
-    return files;
-  }
-
-  private Optional<OpenTaskRow> sendingTask(VisibleProgress.Review review) {
-    return Optional.ofNullable(request().caller().framework().reviews().get(review.row().type()))
-        .flatMap(ReviewType::report)
-        .flatMap(
-            report ->
-                review.tasks().stream()
-                    .filter(task -> report.sentAt().contains(task.step()))
-                    .min(Comparator.comparingInt(OpenTaskRow::priority)));
-  }
-
-  private Optional<String> reportTask(String review, StoredCase listed) {
-    return listed
-        .assessment(request().now())
-        .review(review)
-        .flatMap(status -> ReportTask.outstanding(status, listed.caseFile().journal()));
-  }
-
-  private LiveReviews.Review row(
-      VisibleProgress.Review review,
-      List<CaseMeetingRow> meetings,
-      Map<String, StoredCase> reporting) {
+  private LiveReviews.Review row(VisibleProgress.Review review, List<CaseMeetingRow> meetings) {
     ReviewProgressRow row = review.row();
     return new LiveReviews.Review(
         review.inCase().reference(),
@@ -158,11 +119,11 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         row.clock().map(clock -> clock.at(request().now(), request().data().calendar())),
         meeting(review, meetings),
         row.outcome().isEmpty() && isDecidedByBody(row.type()),
-        nextTask(
-            review,
-            meetings,
-            Optional.ofNullable(reporting.get(review.inCase().id()))
-                .flatMap(listed -> reportTask(review.row().review(), listed))));
+        nextTask(review),
+        review.tasks().stream()
+            .filter(task -> task.kind() == Task.Kind.RETURN)
+            .flatMap(task -> task.dueBefore().stream())
+            .min(Comparator.naturalOrder()));
   }
 
   private Optional<MeetingRow> meeting(VisibleProgress.Review review, List<CaseMeetingRow> all) {
@@ -186,65 +147,27 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         .anyMatch(step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
   }
 
-  /**
-   * A task may have become overdue since the priorities were projected, and then comes first. As on
-   * the case overview, an unfinished report comes next, then booking a meeting, and waiting for
-   * further returns comes last.
-   */
-  private Optional<LiveReviews.NextTask> nextTask(
-      VisibleProgress.Review review, List<CaseMeetingRow> meetings, Optional<String> reportTask) {
-    Optional<OpenTaskRow> sending = reportTask.flatMap(name -> sendingTask(review));
-    Instant now = request().now();
-    Comparator<OpenTaskRow> mostUrgent =
-        Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
-            .thenComparing(task -> !sending.equals(Optional.of(task)))
-            .thenComparing(
-                task ->
-                    task.kind() == OpenTaskRow.Kind.RETURN && review.row().returnsReceived() > 0)
-            .thenComparing(
-                task ->
-                    task.kind() != OpenTaskRow.Kind.MEETING
-                        || meetingFor(task, review, meetings).isPresent())
-            .thenComparingInt(OpenTaskRow::priority)
-            .thenComparing(task -> task.dueAt().orElse(Instant.MAX));
-    return review.tasks().stream()
-        .min(mostUrgent)
+  private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {
+    TaskQuery query = new TaskQuery(request(), to);
+    List<VisibleTask> tasks =
+        review.tasks().stream().map(task -> new VisibleTask(task, query.isOwn(task))).toList();
+    return VisibleTask.next(tasks, request().now())
         .map(
-            task ->
+            next ->
                 new LiveReviews.NextTask(
-                    task,
-                    agencies(task, review.tasks()),
-                    lateBy(task, review.row().type()),
-                    sending.filter(task::equals).flatMap(row -> reportTask),
-                    meetingFor(task, review, meetings)));
+                    next.task(),
+                    next.own(),
+                    (int)
+                        review.tasks().stream()
+                            .filter(
+                                task ->
+                                    task.kind() == next.task().kind()
+                                        && task.step().equals(next.task().step()))
+                            .count(),
+                    lateBy(next.task(), review.row().type())));
   }
 
-  private Optional<MeetingRow> meetingFor(
-      OpenTaskRow task, VisibleProgress.Review review, List<CaseMeetingRow> all) {
-    return meeting(
-        review,
-        all.stream()
-            .filter(listed -> listed.item().step().equals(Optional.of(task.step())))
-            .toList());
-  }
-
-  private List<String> agencies(OpenTaskRow next, List<OpenTaskRow> tasks) {
-    if (next.kind() != OpenTaskRow.Kind.RETURN) {
-      return List.of();
-    }
-    Register register = request().caller().framework().register();
-    return tasks.stream()
-        .filter(task -> task.step().equals(next.step()))
-        .filter(task -> task.isOverdue(request().now()) == next.isOverdue(request().now()))
-        .map(
-            task ->
-                register.agencyName(
-                    task.responsibleParty().substring(task.responsibleParty().indexOf(':') + 1)))
-        .sorted()
-        .toList();
-  }
-
-  private Optional<String> lateBy(OpenTaskRow task, String type) {
+  private Optional<String> lateBy(Task task, String type) {
     Optional<Limit> unit =
         request()
             .caller()
@@ -255,7 +178,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .flatMap(step -> step.limits().stream())
             .flatMap(limit -> Lateness.unit(limit.shape()).stream())
             .findFirst();
-    return task.dueAt()
+    return task.dueBefore()
         .flatMap(
             due ->
                 new Lateness(unit, due, request().data().calendar())

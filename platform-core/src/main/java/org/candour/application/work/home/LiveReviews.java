@@ -1,12 +1,13 @@
 package org.candour.application.work.home;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.MeetingRow;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.tasks.Task;
 
 /**
  * The most urgent live reviews that a user may see. A count above its cap means only that the cap
@@ -34,6 +35,7 @@ public record LiveReviews(
    * @param subject the name or initials of the case's subject; may be empty
    * @param meeting its next meeting or, if there is none, its last
    * @param needsMeeting whether a body has yet to decide it
+   * @param returnsDue when the first outstanding return is due
    */
   public record Review(
       String reference,
@@ -43,23 +45,16 @@ public record LiveReviews(
       Optional<ClockSnapshot.Reading> clock,
       Optional<MeetingRow> meeting,
       boolean needsMeeting,
-      Optional<NextTask> nextTask) {}
+      Optional<NextTask> nextTask,
+      Optional<Instant> returnsDue) {}
 
   /**
-   * A review's most urgent task, regardless of its owner.
+   * What a review is waiting for: the caller's own next task if they have one.
    *
-   * @param agencies for returns, the names of the overdue agencies or, if none is, the outstanding
-   *     ones
+   * @param owners how many agencies or people have the same task
    * @param lateBy how late it is, such as "2 working days"
-   * @param reportTask if the task is to send a report that is not signed off, the name of what has
-   *     to be done first
    */
-  public record NextTask(
-      OpenTaskRow task,
-      List<String> agencies,
-      Optional<String> lateBy,
-      Optional<String> reportTask,
-      Optional<MeetingRow> meeting) {}
+  public record NextTask(Task task, boolean own, int owners, Optional<String> lateBy) {}
 
   /** The end of a review's clock. */
   public record TimeLimit(String reference, String subject, String caption, LocalDate day) {}

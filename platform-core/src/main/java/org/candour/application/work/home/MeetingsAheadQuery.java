@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
@@ -22,8 +23,8 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
   private static final int MAX_CHECKED = 10;
 
   /**
-   * Returns every meeting for the business unit and the scrutineer. Others get those of their own
-   * bodies and those with an item that they can see.
+   * Returns every meeting for the business unit and the scrutineer. Others get those of the bodies
+   * that they sit on or chair.
    */
   List<ListRows.MeetingRow> until(Instant end) {
     LocalDate today = LondonTime.dayOf(request.now());
@@ -42,11 +43,11 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
         .filter(
             meeting ->
                 to.everyCase()
-                    || meeting.items() > 0
                     || member.computeIfAbsent(
                         meeting.body(),
                         body ->
-                            new Owner.OfBody(body, body).isHeldBy(request.person(), today, seats)))
+                            Stream.of(new Owner.OfBody(body, body), new Owner.ChairOf(body, body))
+                                .anyMatch(role -> role.isHeldBy(request.person(), today, seats))))
         .map(this::row)
         .toList();
   }

@@ -7,6 +7,7 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,11 +31,14 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.messaging.mail.ActionNotifier;
+import org.candour.application.messaging.mail.AssignmentNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.reviews.actions.ActionAccessPolicy;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
@@ -43,6 +47,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -153,25 +158,46 @@ public record ReminderService(QueryRunner queries) {
             .collect(Collectors.toSet());
     DueReminderCalculator schedules = new DueReminderCalculator(context);
     WorkListQueries lists = new WorkListQueries(request);
-    Set<String> ownerCodes = lists.callerOwnerCodes();
-    ownerCodes.remove(JournalWriter.UNIT);
+
     Instant from = LondonTime.startOf(schedules.windowStart()).plusNanos(1000);
     Instant before = LondonTime.startOf(schedules.windowEnd()).plusNanos(1000);
-    for (DueItem item : due(request, lists, Optional.of(ownerCodes), from, before, PAGES)) {
-      schedules
-          .dueReminder(item)
+    TaskQuery own = TaskQuery.of(request);
+    // The business unit does the work of every group, so any deadline may be its own.
+    List<DueItem> deadlines =
+        request.caller().inBusinessUnit()
+            ? due(request, lists, Optional.empty(), from, before, PAGES_OF_ALL)
+            : due(request, lists, Optional.of(own.scope().responsibleParty()), from, before, PAGES);
+    Map<String, List<Task>> tasks =
+        context
+            .tx()
+            .repository(TaskRepository.class)
+            .ofCases(
+                context.partnership(),
+                deadlines.stream().map(DueItem::subject).distinct().toList());
+    for (DueItem item : deadlines) {
+      tasks.getOrDefault(item.subject(), List.of()).stream()
           .filter(
-              turn ->
-                  turn.overdue()
-                      || !recentlyNotified.contains(item.subject() + "/" + about(item.row())))
+              task ->
+                  own.isOwn(task)
+                      && AssignmentNotifier.isEmailed(task, context.now())
+                      && isDeadlineOf(task, item.row()))
+          .findFirst()
           .ifPresent(
-              turn ->
-                  context.enqueue(
-                      recipients(context, request, item.subject()),
-                      kind(turn),
-                      item.subject(),
-                      about(item.row()),
-                      occurrence(item.row().occurrence(), turn)));
+              task ->
+                  schedules
+                      .dueReminder(item)
+                      .filter(
+                          turn ->
+                              turn.overdue()
+                                  || !recentlyNotified.contains(item.subject() + "/" + task.code()))
+                      .ifPresent(
+                          turn ->
+                              context.enqueue(
+                                  recipients(context, request, item.subject()),
+                                  kind(turn),
+                                  item.subject(),
+                                  task.code(),
+                                  occurrence(item.row().occurrence(), turn))));
     }
     if (request.caller().inBusinessUnit() && schedules.notifiesOthers()) {
       Instant morning = LondonTime.startOf(LondonTime.dayOf(context.now())).plusNanos(1000);
@@ -184,6 +210,12 @@ public record ReminderService(QueryRunner queries) {
     }
     remindOfActions(context, request, recentlyNotified, schedules);
     remindOfTasks(context, request, schedules);
+  }
+
+  private static boolean isDeadlineOf(Task task, DueRow row) {
+    return task.review().equals(row.review().orElse(ReviewType.OF_CASE))
+        && task.step().equals(row.step())
+        && (!task.kind().isForAgency() || task.owner().code().equals(row.responsibleParty()));
   }
 
   private static MailKind kind(Reminder turn) {

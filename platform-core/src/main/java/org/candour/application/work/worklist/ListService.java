@@ -57,22 +57,14 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
   /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */
   public List<ListRows.OpenTask> undatedTasks(TenantUser user, boolean mineOnly) {
     return queries
-        .read(
-            user,
-            request ->
-                new OpenTaskQuery(request, new WorkListQueries(request).owingScope())
-                    .undated(mineOnly, MAX_UNDATED))
+        .read(user, request -> TaskQuery.of(request).undated(mineOnly, MAX_UNDATED))
         .orElse(List.of());
   }
 
   /** Returns the open tasks for one step of a review type, in the cases that the user can see. */
   public List<ListRows.OpenTask> tasksAtStep(TenantUser user, String reviewType, String step) {
     return queries
-        .read(
-            user,
-            request ->
-                new OpenTaskQuery(request, new WorkListQueries(request).to())
-                    .atStep(reviewType, step, ListRows.COUNT_CAP))
+        .read(user, request -> TaskQuery.of(request).atStep(reviewType, step, ListRows.COUNT_CAP))
         .orElse(List.of());
   }
 

@@ -9,9 +9,13 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.UnconfirmedAttendanceRow;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
+import org.candour.engine.meetings.MinutesStatus;
 
 /** Lists the meetings whose record the user still has to confirm. */
 record PendingConfirmationQuery(RequestContext request) {
@@ -29,33 +33,59 @@ record PendingConfirmationQuery(RequestContext request) {
                 request.caller().inBusinessUnit(),
                 request.now().minus(MAX_AGE),
                 Integer.MAX_VALUE);
-    Map<String, String> references =
-        accessibleReferences(
-            rows.stream().map(UnconfirmedAttendanceRow::caseId).distinct().toList());
+    Map<String, StoredCase> cases =
+        accessibleCases(rows.stream().map(UnconfirmedAttendanceRow::caseId).distinct().toList());
+    Map<String, List<JournalEntry>> bodies = new HashMap<>();
     return rows.stream()
         .flatMap(
             row ->
-                Stream.ofNullable(references.get(row.caseId()))
+                Stream.ofNullable(cases.get(row.caseId()))
+                    .filter(
+                        listed ->
+                            row.waits() || !hasConfirmedMinutes(listed, row.sequence(), bodies))
                     .map(
-                        reference ->
+                        listed ->
                             new ListRows.ToConfirm(
-                                reference, row.sequence(), row.at(), row.waits())))
+                                listed.reference(), row.sequence(), row.at(), row.waits())))
         .toList();
   }
 
   /**
-   * Loads the cases in one batch, and returns by id the references of those that the user can open.
+   * Confirmed minutes settle who was there, so nothing is left to check.
+   *
+   * @param bodies the journals read so far, by body
    */
-  private Map<String, String> accessibleReferences(List<String> caseIds) {
+  private boolean hasConfirmedMinutes(
+      StoredCase listed, long sequence, Map<String, List<JournalEntry>> bodies) {
+    return listed
+        .caseFile()
+        .journal()
+        .find(sequence)
+        .flatMap(known -> known.event().basedOnSitting())
+        .filter(
+            sitting ->
+                !MinutesStatus.in(
+                        sitting.meeting(), bodies.computeIfAbsent(sitting.body(), this::journalOf))
+                    .confirmed()
+                    .isEmpty())
+        .isPresent();
+  }
+
+  private List<JournalEntry> journalOf(String body) {
+    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+  }
+
+  /** Loads the cases in one batch, and returns by id those that the user can open. */
+  private Map<String, StoredCase> accessibleCases(List<String> caseIds) {
     List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
     List<StoredCase> cases = request.data().cases().listed(rows);
-    Map<String, String> references = new HashMap<>();
+    Map<String, StoredCase> accessible = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       if (hasAccess(cases.get(i))) {
-        references.put(rows.get(i).id(), rows.get(i).reference());
+        accessible.put(rows.get(i).id(), cases.get(i));
       }
     }
-    return references;
+    return accessible;
   }
 
   private boolean hasAccess(StoredCase listed) {

@@ -65,7 +65,7 @@ record UnassignedWorkQuery(RequestContext request) {
 
   private List<ListRows.WorkRow> due(Set<String> owing) {
     WorkListQueries lists = new WorkListQueries(request);
-    WorkRowMapper mapper = new WorkRowMapper(request, lists.callerOwnerCodes());
+    WorkRowMapper mapper = new WorkRowMapper(request, lists.owingScope().responsibleParty());
     return request
         .tx()
         .dueDates()

@@ -13,14 +13,16 @@ import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.progress.CaseProgress;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 
 /**
  * Loads the progress of cases as the caller may see it.
@@ -56,7 +58,7 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
   }
 
   /** A review that the caller may see, with its open tasks. */
-  public record Review(CaseRow inCase, ReviewProgressRow row, List<OpenTaskRow> tasks) {}
+  public record Review(CaseRow inCase, ReviewProgressRow row, List<Task> tasks) {}
 
   /** Returns those of the projected reviews that the caller may see, in the same order. */
   public List<Review> check(List<ReviewItem> items) {
@@ -67,9 +69,11 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
                 .map(ReviewItem::inCase)
                 .distinct()
                 .toList());
-    Map<String, List<OpenTaskRow>> tasks =
-        repository()
-            .tasksOf(
+    Map<String, List<Task>> tasks =
+        request
+            .tx()
+            .repository(TaskRepository.class)
+            .ofCases(
                 request.partnership(),
                 ids(items.stream().filter(this::isReliable).map(ReviewItem::inCase).toList()));
     List<Review> reviews = new ArrayList<>();
@@ -117,7 +121,12 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
     }
     Set<String> hidden = new HashSet<>(visible.limited());
     visible.hiddenSteps().forEach(step -> hidden.add(step.review()));
-    CaseProgress progress = new ProgressProjector(visible.assessment()).project();
+    CaseProgress progress =
+        new ProgressProjector(caseFile, visible.assessment())
+            .project(
+                VisibleTask.in(caseFile, assessment, visible, request.person()).stream()
+                    .map(VisibleTask::task)
+                    .toList());
     return new CaseProgress(
         progress.reviews().stream().filter(row -> !hidden.contains(row.review())).toList(),
         progress.tasks().stream().filter(task -> !hidden.contains(task.review())).toList());

@@ -3,11 +3,9 @@ package org.candour.application.work.worklist;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.notes.NoteService;
@@ -19,9 +17,7 @@ import org.candour.application.common.request.ListRows.WorkRow;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
-import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
-import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.domain.criteria.CaseSubject;
@@ -31,13 +27,12 @@ import org.candour.domain.time.LondonTime;
  * Builds the work list page. Merges case deadlines with the caller's post-review actions and own
  * tasks into one list ordered by due date.
  *
- * @param mine the owner codes under which the caller is responsible for work
  * @param own the caller's personal items, earliest first
  */
 record WorkListPageBuilder(
-    WorkListQueries lists, ListRows.WorkFilter which, Set<String> mine, List<LazyRow> own) {
-  /** The most deadlines that are read to count a user's tasks. */
-  private static final int MAX_DEADLINES = 100;
+    WorkListQueries lists, ListRows.WorkFilter which, DatedWork dated, List<LazyRow> own) {
+  /** The most dated tasks that the home page counts. */
+  private static final int MAX_COUNTED = 100;
 
   /**
    * A row with a lazily loaded display form.
@@ -58,20 +53,20 @@ record WorkListPageBuilder(
     return of(
         request,
         which,
-        new WorkListQueries(request).callerOwnerCodes(),
+        DatedWork.of(new WorkListQueries(request), which.mine()),
         new AssignedActionQuery(request));
   }
 
   static WorkListPageBuilder of(
       RequestContext request,
       ListRows.WorkFilter which,
-      Set<String> mine,
+      DatedWork dated,
       AssignedActionQuery actions) {
     WorkListQueries lists = new WorkListQueries(request);
     return new WorkListPageBuilder(
         lists,
         which,
-        mine,
+        dated,
         Stream.concat(
                 actions.all().stream()
                     .map(
@@ -154,7 +149,7 @@ record WorkListPageBuilder(
   }
 
   ListRows.Work work(int number) {
-    AccessScope scope = lists.checkedForExclusions(lists.to());
+    AccessScope scope = lists.to();
     return lists.work(
         new ListRows.Counts(
             request()
@@ -165,9 +160,9 @@ record WorkListPageBuilder(
                     scope,
                     CaseFilter.status("open"),
                     ListRows.COUNT_CAP + 1L),
-            count(scope, Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
-            count(scope, Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
-        page(scope, number, DueItem.PAGE));
+            count(Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
+            count(Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
+        page(number, DueItem.PAGE));
   }
 
   /** Returns all the caller's personal items in display form. */
@@ -189,31 +184,17 @@ record WorkListPageBuilder(
   }
 
   /** Counts up to {@code maximum + 1}, which signals that there are more. */
-  private long count(AccessScope scope, Due due, long maximum) {
-    DueFilter filter = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
-    return request().tx().dueDates().countUpTo(request().partnership(), scope, filter, maximum + 1);
+  private long count(Due due, long maximum) {
+    return dated.count(lists.dates(due), maximum + 1);
   }
 
-  /** Returns the first tasks. A step with several time limits is listed once, by the earliest. */
-  ListRows.Page<WorkRow> firstTasks(AccessScope scope, int size) {
-    List<DueItem> deadlines =
-        request()
-            .tx()
-            .dueDates()
-            .next(
-                request().partnership(), scope, lists.dueFilter(which, mine), 0, MAX_DEADLINES + 1);
-    Map<List<Object>, DueItem> earliest = new LinkedHashMap<>();
-    for (DueItem item : deadlines) {
-      DueRow row = item.row();
-      earliest.putIfAbsent(
-          List.of(item.subject(), row.review(), row.step(), row.responsibleParty()), item);
-    }
-    WorkRowMapper mapper = new WorkRowMapper(request(), mine);
+  /** Returns the first tasks, with a capped total. */
+  ListRows.Page<WorkRow> firstTasks(int size) {
+    List<WorkRow> first = dated.rows(lists.dates(which.due()), 0, size + 1);
+    long counted = first.size() <= size ? first.size() : count(which.due(), MAX_COUNTED);
     List<LazyRow> others = own(which.due());
     List<LazyRow> rows =
-        Stream.concat(
-                earliest.values().stream().limit(size).map(item -> LazyRow.of(mapper.of(item))),
-                others.stream())
+        Stream.concat(first.stream().map(LazyRow::of), others.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .limit(size)
             .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
@@ -222,37 +203,27 @@ record WorkListPageBuilder(
         display(rows),
         1,
         size,
-        (long) earliest.size() + others.size(),
-        deadlines.size() > MAX_DEADLINES);
+        Math.min(counted, MAX_COUNTED) + others.size(),
+        counted > MAX_COUNTED);
   }
 
   /**
    * Reads only the stored rows that can appear on the page: one page, plus one extra row for each
    * personal item that might sort before it.
    */
-  ListRows.Page<WorkRow> page(AccessScope scope, int number, int size) {
+  ListRows.Page<WorkRow> page(int number, int size) {
     List<LazyRow> others = own(which.due());
     long from = (number - 1L) * size;
     long start = Math.max(0, from - others.size());
-    WorkRowMapper mapper = new WorkRowMapper(request(), mine);
     List<LazyRow> due =
-        request()
-            .tx()
-            .dueDates()
-            .next(
-                request().partnership(),
-                scope,
-                lists.dueFilter(which, mine),
-                start,
-                (int) (from - start) + size)
-            .stream()
-            .map(item -> LazyRow.of(mapper.of(item)))
+        dated.rows(lists.dates(which.due()), start, (int) (from - start) + size).stream()
+            .map(LazyRow::of)
             .toList();
     Instant first = start == 0 || due.isEmpty() ? Instant.MIN : due.get(0).row().dueBefore();
     List<LazyRow> later =
         others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
     long maximum = Math.max(ListRows.COUNT_CAP, from + 2L * size);
-    long counted = count(scope, which.due(), maximum);
+    long counted = count(which.due(), maximum);
     List<LazyRow> rows =
         Stream.concat(due.stream(), later.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))

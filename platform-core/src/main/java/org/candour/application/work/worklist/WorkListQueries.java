@@ -16,7 +16,6 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ChangedCases;
-import org.candour.application.common.store.DueDateRepository;
 import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.PageOfCases;
@@ -34,6 +33,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.TaskOwner;
 
 /**
  * Builds the list pages from projections, with one SQL statement per list regardless of the number
@@ -69,49 +69,38 @@ public record WorkListQueries(RequestContext request) {
 
   /** Returns the work list for API clients. The counts cover all users' work and are exact. */
   ListRows.Work work(boolean mineOnly, int page) {
-    Set<String> ownerCodes = callerOwnerCodes();
-    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
-    AccessScope scope = to();
-    DueFilter filter =
-        dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
+    DatedWork all = DatedWork.of(this, false);
+    DatedWork listed = mineOnly ? DatedWork.of(this, true) : all;
     return work(
         new ListRows.Counts(
-            request.tx().cases().list(partnership(), scope, CaseFilter.status("open"), 1).total(),
-            request.tx().dueDates().count(partnership(), scope, DueFilter.overdueAt(request.now())),
-            request.tx().dueDates().count(partnership(), scope, soon())),
+            request.tx().cases().list(partnership(), to(), CaseFilter.status("open"), 1).total(),
+            all.count(DueFilter.overdueAt(request.now()), Long.MAX_VALUE),
+            all.count(soon(), Long.MAX_VALUE)),
         new ListRows.Page<>(
-            request.tx().dueDates().list(partnership(), scope, filter, page).stream()
-                .map(mapper::of)
-                .toList(),
+            listed.rows(DueFilter.all(), (page - 1L) * DueItem.PAGE, DueItem.PAGE),
             page,
             DueItem.PAGE,
-            request.tx().dueDates().count(partnership(), scope, filter)));
+            listed.count(DueFilter.all(), Long.MAX_VALUE)));
   }
 
   /**
    * Returns the work list with capped counts, so that the query time does not grow with the data.
    */
   ListRows.Work capped(boolean mineOnly, int page) {
-    Set<String> ownerCodes = callerOwnerCodes();
-    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
-    AccessScope scope = to();
-    DueFilter filter =
-        dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
-    DueDateRepository due = request.tx().dueDates();
+    DatedWork all = DatedWork.of(this, false);
+    DatedWork listed = mineOnly ? DatedWork.of(this, true) : all;
     long maximum = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
-    long counted = due.countUpTo(partnership(), scope, filter, maximum + 1);
+    long counted = listed.count(DueFilter.all(), maximum + 1);
     return work(
         new ListRows.Counts(
             request
                 .tx()
                 .cases()
-                .countUpTo(
-                    partnership(), scope, CaseFilter.status("open"), ListRows.COUNT_CAP + 1L),
-            due.countUpTo(
-                partnership(), scope, DueFilter.overdueAt(request.now()), ListRows.COUNT_CAP + 1L),
-            due.countUpTo(partnership(), scope, soon(), ListRows.COUNT_CAP + 1L)),
+                .countUpTo(partnership(), to(), CaseFilter.status("open"), ListRows.COUNT_CAP + 1L),
+            all.count(DueFilter.overdueAt(request.now()), ListRows.COUNT_CAP + 1L),
+            all.count(soon(), ListRows.COUNT_CAP + 1L)),
         new ListRows.Page<>(
-            due.list(partnership(), scope, filter, page).stream().map(mapper::of).toList(),
+            listed.rows(DueFilter.all(), (page - 1L) * DueItem.PAGE, DueItem.PAGE),
             page,
             DueItem.PAGE,
             Math.min(counted, maximum),
@@ -142,9 +131,9 @@ public record WorkListQueries(RequestContext request) {
     return WorkListPageBuilder.of(
             request,
             new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
-            scope.responsibleParty(),
+            DatedWork.Own.of(request, scope),
             actions)
-        .firstTasks(scope, maximum);
+        .firstTasks(maximum);
   }
 
   /** Returns the meeting records that the caller has yet to confirm. */
@@ -159,14 +148,12 @@ public record WorkListQueries(RequestContext request) {
         .orElse(id.equals(JournalWriter.NO_REVIEW) ? "No review started" : id);
   }
 
-  DueFilter dueFilter(ListRows.WorkFilter which, Set<String> ownerCodes) {
-    DueFilter due =
-        switch (which.due()) {
-          case ALL -> DueFilter.all();
-          case OVERDUE -> DueFilter.overdueAt(request.now());
-          case WEEK -> soon();
-        };
-    return which.mine() ? due.owedBy(ownerCodes) : due;
+  DueFilter dates(ListRows.WorkFilter.Due due) {
+    return switch (due) {
+      case ALL -> DueFilter.all();
+      case OVERDUE -> DueFilter.overdueAt(request.now());
+      case WEEK -> soon();
+    };
   }
 
   /**
@@ -177,16 +164,9 @@ public record WorkListQueries(RequestContext request) {
    */
   List<ListRows.WorkRow> next(
       ListRows.WorkFilter which, Optional<Instant> since, long before, int maximum) {
-    Set<String> ownerCodes = callerOwnerCodes();
-    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
-    DueFilter all = dueFilter(which, ownerCodes);
-    return request
-        .tx()
-        .dueDates()
-        .next(partnership(), to(), since.map(all::since).orElse(all), before, maximum)
-        .stream()
-        .map(mapper::of)
-        .toList();
+    DueFilter all = dates(which.due());
+    return DatedWork.of(this, which.mine())
+        .rows(since.map(all::since).orElse(all), before, maximum);
   }
 
   List<ListRows.WorkRow> owedBy(Set<String> owners) {
@@ -200,9 +180,12 @@ public record WorkListQueries(RequestContext request) {
         .toList();
   }
 
-  /** Returns the caller's access scope with their owner codes, even if they see every case. */
+  /** Returns the caller's access scope with the codes of the task owners that they act for. */
   public AccessScope owingScope() {
-    return new SearchCandidates(request).scope().owing(callerOwnerCodes());
+    Set<String> codes = callerOwnerCodes();
+    codes.removeIf(code -> !TaskOwner.codeFor(code).equals(code));
+    codes.add(TaskOwner.codeOf(request.person()));
+    return new SearchCandidates(request).scope().owing(codes);
   }
 
   /** Checks once for conflicts of interest, which most users lack, for a page of many lists. */
@@ -240,8 +223,8 @@ public record WorkListQueries(RequestContext request) {
   }
 
   /**
-   * Returns the owner codes under which the caller is responsible for work: their agencies, and
-   * every owner in any framework version that they act for today.
+   * Returns the codes of the parties that the caller belongs to: their agencies, and every owner in
+   * any framework version that they act for today.
    */
   public Set<String> callerOwnerCodes() {
     Owner.ResolutionContext seats =

@@ -13,6 +13,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.CaseSubject;
@@ -28,12 +29,14 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Lateness;
 import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.engine.validation.Authority;
 
 /**
- * Maps deadlines to work list rows.
+ * Maps tasks and deadlines to work list rows.
  *
- * @param mine the owner codes under which the caller is responsible for work
+ * @param mine the codes of the task owners that the caller acts for
  * @param vacancies resolves who is available today to do the work
  */
 record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck vacancies) {
@@ -80,6 +83,44 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
                 SubjectLabels.of(request, item.about())));
   }
 
+  /** Maps one of the caller's own dated tasks. */
+  ListRows.WorkRow of(OpenTaskItem item) {
+    Task task = item.task();
+    Task.Due due = task.timing().due().orElseThrow();
+    DueRow deadline =
+        new DueRow(
+            Optional.of(task.review()).filter(review -> !review.isEmpty()),
+            due.rule(),
+            task.step(),
+            task.owner().code(),
+            0,
+            "",
+            due.before(),
+            due.target() ? DueRow.AIM : "open");
+    ListRows.WorkRow row =
+        of(new DueItem(item.caseId(), Optional.of(item.reference()), item.about(), deadline));
+    return new ListRows.WorkRow(
+        row.reference(),
+        row.title(),
+        task.name(),
+        row.rule(),
+        task.owner().label(),
+        row.dueBefore(),
+        row.overdue(),
+        true,
+        row.outside(),
+        row.closed(),
+        row.status(),
+        row.unassignedReason(),
+        row.task());
+  }
+
+  private boolean isMine(DueRow row) {
+    boolean neverAnswers =
+        request.caller().canSeeAccessLog() && row.responsibleParty().startsWith("agency:");
+    return !neverAnswers && mine.contains(TaskOwner.codeFor(row.responsibleParty()));
+  }
+
   private ListRows.WorkRow row(DueItem item) {
     if (item.row().step().equals(JournalWriter.LOOK)) {
       return recheckRow(item);
@@ -101,7 +142,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
             "The business unit",
             item.row().dueAt(),
             referral && !request.now().isBefore(item.row().dueAt()),
-            mine.contains(item.row().responsibleParty()))
+            isMine(item.row()))
         .withStatus(Optional.of("Needs attention"));
   }
 
@@ -132,7 +173,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         agencyName(item.row().responsibleParty()).orElse(owes),
         item.row().dueAt(),
         !item.row().state().equals(DueRow.AIM) && !request.now().isBefore(item.row().dueAt()),
-        mine.contains(item.row().responsibleParty()));
+        isMine(item.row()));
   }
 
   /** Maps a recurring meeting or duty, which may or may not belong to a body. */
@@ -154,7 +195,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         duty.map(d -> d.owner().name()).orElse(bodyName),
         row.dueAt(),
         !request.now().isBefore(row.dueAt()),
-        mine.contains(row.responsibleParty()),
+        mine.contains(TaskOwner.codeFor(row.responsibleParty())),
         Optional.of(new ListRows.Outside(body, duty.map(RecurringDuty::id))),
         Optional.empty(),
         Optional.empty(),

@@ -145,7 +145,7 @@ class HomeServiceTest {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
     TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     assertThat(asked.casework().home().view(ann).orElseThrow().tasks().undated())
-        .extracting(task -> task.row().step())
+        .extracting(task -> task.task().step())
         .contains("returns");
 
     RequestedReturnsFixture.done(
@@ -155,7 +155,7 @@ class HomeServiceTest {
             CommandOptions.now()));
 
     assertThat(asked.casework().lists().undatedTasks(ann, true))
-        .extracting(task -> task.row().step())
+        .extracting(task -> task.task().step())
         .doesNotContain("returns");
   }
 

@@ -76,7 +76,8 @@ public class CaseController extends AbstractController {
                 overview.intact(),
                 review,
                 new ReturnsPageBuilder(
-                    view, overview.respondents(), Map.of(), returnsTab.sendsEmail(caller)));
+                    view, overview.respondents(), Map.of(), returnsTab.sendsEmail(caller)),
+                overview.contacts());
     return matterPage(view)
         .map(
             matter ->
@@ -128,7 +129,15 @@ public class CaseController extends AbstractController {
   @GET
   @Path("steps")
   public Response steps() {
-    return showSubpage("steps", "all tasks", v -> new CasePageFactory(v).steps());
+    return showSubpage("steps", "tasks and dates", v -> new CasePageFactory(v).steps());
+  }
+
+  /** Redirects the address of the former page of key dates. */
+  @GET
+  @Path("timeline")
+  public Response timeline() {
+    CaseView view = openCase(ReadKind.TIMELINE);
+    return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()) + "/steps");
   }
 
   /** Shows the papers compiled for the case. */

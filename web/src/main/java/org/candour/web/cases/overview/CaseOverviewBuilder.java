@@ -1,41 +1,42 @@
 package org.candour.web.cases.overview;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.ClockView;
-import org.candour.web.cases.MeetingBooking;
 import org.candour.web.cases.MeetingLine;
-import org.candour.web.cases.OverviewTask;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
+import org.candour.web.cases.TaskLinks;
 import org.candour.web.cases.ToDo;
-import org.candour.web.cases.ToDoListBuilder;
 import org.candour.web.cases.family.FamilyCard;
-import org.candour.web.cases.returns.ReturnsPage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
 public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
-  private static final int MAX_TASKS = 4;
-  private static final int MAX_TASKS_BELOW_RETURNS = 3;
+
   private static final int LATEST_ENTRIES = 6;
 
   public CaseOverviewBuilder(CaseView view) {
@@ -47,43 +48,73 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
    *
    * @param chosen the id of the review to show; if it names none, the most urgent is shown
    */
-  public CasePage page(boolean intact, @Nullable String chosen, ReturnsPageBuilder returns) {
+  public CasePage page(
+      boolean intact,
+      @Nullable String chosen,
+      ReturnsPageBuilder returns,
+      Optional<ContactsView> contacts) {
     ReviewStatus review = reviewToShow(chosen);
     ReviewProgress progress = ReviewProgress.of(review, now());
-    List<OverviewTask> tasks = new ArrayList<>(tasks(review, progress));
-    List<OverviewTask> next = tasks.stream().filter(t -> !t.href().isEmpty()).limit(1).toList();
-    tasks.removeAll(next);
-    List<ReturnsPage.Section> tables =
-        currentReturns(review, progress).map(step -> returns.section(review, step)).toList();
-    if (!tables.isEmpty()) {
-      tasks.removeIf(task -> task.priority() == OverviewTask.Priority.WAITING);
-    }
-    int shown = tables.isEmpty() ? MAX_TASKS : MAX_TASKS_BELOW_RETURNS;
-    boolean finished =
-        tasks.isEmpty()
-            && view.reads(review.review())
-            && review.steps().stream().allMatch(StepStatus::isDone);
+    List<StepStatus> requests = currentReturns(review, progress).toList();
+    Optional<OutcomeView> outcome =
+        progress.outcome().map(made -> OutcomeView.of(made, review, view, head.base()));
+    boolean begun = hasMovedOn(progress);
     return new CasePage(
         head,
         intact,
         view.assessment().reviews().stream().map(each -> summary(each, review)).toList(),
         view.assessment().mistake().isPresent() || !view.reads(review.review())
             ? List.of()
-            : StageView.of(review, progress, view),
-        progress.outcome().map(o -> OutcomeView.of(o, review, view, head.base())).stream().toList(),
-        new CasePage.Tasks(
-            next,
-            finished,
-            tasks.stream().limit(shown).toList(),
-            Math.max(0, tasks.size() - shown)),
+            : StageView.of(
+                review,
+                progress,
+                view,
+                outcome.filter(made -> begun).map(OutcomeView::href).orElse("")),
+        outcome.filter(made -> !begun).stream().toList(),
+        tasks(review, requests),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
         ReferralSummary.of(review, view, head.base()).stream().toList(),
-        tables,
+        requests.stream().map(step -> returns.section(review, step)).toList(),
         FamilyCard.of(view),
         MeetingLine.next(view, now()),
-        MeetingBooking.outstanding(view),
+        new CasePage.ReviewWork(
+            begun,
+            DraftCard.of(review, view).stream().toList(),
+            ReviewerCard.of(review, view, head.base()).stream().toList(),
+            contacts.flatMap(FamilyContactCard::of).stream().toList()),
         new CaseNotices(view, head.base(), returns.respondents()).links(),
+        pagesWithoutTab(),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES));
+  }
+
+  /** Whether the decision's stage is complete and a later one has something recorded. */
+  private static boolean hasMovedOn(ReviewProgress progress) {
+    List<ReviewStage> fromDecision =
+        progress.stages().stream()
+            .dropWhile(
+                stage ->
+                    progress
+                        .outcome()
+                        .filter(made -> stage.contains(made.decision().step().id()))
+                        .isEmpty())
+            .toList();
+    return !fromDecision.isEmpty()
+        && fromDecision.get(0).state() == ReviewStage.State.COMPLETED
+        && fromDecision.stream()
+            .skip(1)
+            .flatMap(stage -> stage.steps().stream())
+            .anyMatch(step -> step.state() == StepStatus.State.MET);
+  }
+
+  private List<Link> pagesWithoutTab() {
+    return Stream.of(
+            Link.to("Meetings", head.base() + "/meetings"),
+            Link.to("Documents", head.base() + "/documents"),
+            Link.to("Actions", head.base() + "/actions"),
+            Link.to("History", head.base() + "/history"),
+            Link.to("Manage case", head.base() + "/manage"))
+        .filter(page -> head.tabs().stream().noneMatch(tab -> tab.href().equals(page.href())))
+        .toList();
   }
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */
@@ -115,17 +146,34 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
                     : step.state() == StepStatus.State.OPEN && progress.isInStage(step));
   }
 
-  private List<OverviewTask> tasks(ReviewStatus review, ReviewProgress progress) {
-    Stream<OverviewTask> ofCase =
-        view.assessment().caseDuties().stream()
-            .flatMap(
-                duties ->
-                    new OverviewTaskBuilder(view, duties, head.base())
-                        .tasks(ReviewProgress.of(duties, now())).stream());
-    return Stream.concat(
-            new OverviewTaskBuilder(view, review, head.base()).tasks(progress).stream(), ofCase)
-        .sorted(Comparator.comparing(OverviewTask::priority))
-        .toList();
+  /** Sorts out the review's tasks. Returns that have a table of their own are not listed again. */
+  private CasePage.Tasks tasks(ReviewStatus review, List<StepStatus> requests) {
+    List<VisibleTask> all =
+        view.tasks().stream()
+            .filter(shown -> shown.task().concerns(review.review()))
+            .sorted(Comparator.comparing(VisibleTask::task, Task.mostUrgent(now())))
+            .toList();
+    List<OverviewTask> own =
+        all.stream()
+            .filter(shown -> shown.isToDo(now()))
+            .map(shown -> OverviewTask.of(shown.task(), view))
+            .toList();
+    List<Task> waiting =
+        all.stream()
+            .filter(shown -> !shown.own())
+            .map(VisibleTask::task)
+            .filter(task -> task.isCurrent(now()))
+            .filter(
+                task -> requests.stream().noneMatch(step -> step.step().id().equals(task.step())))
+            .toList();
+    return new CasePage.Tasks(
+        own.stream().limit(1).toList(),
+        all.isEmpty()
+            && view.reads(review.review())
+            && review.steps().stream().allMatch(StepStatus::isDone),
+        own.stream().skip(1).toList(),
+        (int) all.stream().filter(shown -> shown.own() && shown.task().rank().queued()).count(),
+        WaitingRow.of(waiting, view));
   }
 
   private CasePage.Review summary(ReviewStatus review, ReviewStatus shown) {
@@ -151,30 +199,39 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         review.review().equals(shown.review()));
   }
 
-  /** Returns the URL for doing a step, or of its status if the user cannot do it. */
+  /** Returns the URL for doing a task, or of its status if it is not the user's. */
   String taskUrl(String review, String step) {
     boolean itself = review.equals("case");
     String id = itself ? ReviewType.OF_CASE : review;
-    Optional<ReviewStatus> status = view.assessment().review(id);
-    if (status.isEmpty()) {
-      return head.base() + "/steps";
-    }
-    String anchor = itself ? "#the-case" : "#review-" + status.get().review();
-    return new ToDoListBuilder(status.get(), view, CaseHeader.stepsUrl(head.base(), id), now())
-        .at(step)
+    String anchor = itself ? "#the-case" : "#review-" + Urls.encode(review);
+    return ownTasks()
+        .filter(task -> task.review().equals(id) && task.step().equals(step))
+        .findFirst()
+        .map(new TaskLinks(view)::url)
         .orElse(head.base() + "/steps" + anchor);
   }
 
-  /** Returns the user's required tasks, soonest first. Optional ones appear on the steps page. */
+  private Stream<Task> ownTasks() {
+    return view.tasks().stream()
+        .filter(VisibleTask::own)
+        .map(VisibleTask::task)
+        .filter(task -> !task.isAhead(now()))
+        .sorted(Task.mostUrgent(now()));
+  }
+
+  /** Returns the user's tasks in every review, most urgent first. */
   List<ToDo> todo() {
-    return view.assessment().all().stream()
-        .flatMap(
-            review ->
-                new ToDoListBuilder(
-                        review, view, CaseHeader.stepsUrl(head.base(), review.review()), now())
-                    .required())
-        .sorted(Comparator.comparing(ToDoListBuilder.RequiredTask::dueBefore))
-        .map(ToDoListBuilder.RequiredTask::todo)
+    return ownTasks()
+        .filter(task -> task.rank().queued() || task.isCurrent(now()))
+        .map(
+            task ->
+                new ToDo(
+                    task.name(),
+                    new TaskLinks(view).url(task),
+                    "",
+                    task.dueBefore()
+                        .map(due -> Badge.listed(due, task.isOverdue(now()), now()))
+                        .orElse(new Badge(Badge.Look.REST, "No due date"))))
         .distinct()
         .toList();
   }

@@ -4,9 +4,7 @@ import java.util.List;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ClockView;
 import org.candour.web.cases.HistoryItem;
-import org.candour.web.cases.MeetingBooking;
 import org.candour.web.cases.MeetingLine;
-import org.candour.web.cases.OverviewTask;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
 import org.candour.web.cases.family.FamilyCard;
@@ -20,6 +18,7 @@ import org.candour.web.common.Link;
  * @param intact whether the hash chain of the case's journal verifies
  * @param reviews a summary of each review, for switching between them
  * @param notices links to other matters that need attention
+ * @param more the pages that the reader may use but has no tab for
  * @param latest the newest entries. The first is shown; the rest keep their anchors, which released
  *     links point to
  */
@@ -35,8 +34,9 @@ public record CasePage(
     List<ReturnsPage.Section> returns,
     FamilyCard family,
     List<MeetingLine> meeting,
-    List<MeetingBooking> bookings,
+    ReviewWork work,
     List<Link> notices,
+    List<Link> more,
     List<HistoryItem> latest) {
 
   /**
@@ -52,9 +52,25 @@ public record CasePage(
    *
    * @param next the reader's most urgent task
    * @param finished whether the reader can see that the review has nothing outstanding
-   * @param others the remaining tasks, including other people's
-   * @param notShown how many further tasks there are
+   * @param others their other current tasks
+   * @param queued how many more of theirs follow these
    */
   public record Tasks(
-      List<OverviewTask> next, boolean finished, List<OverviewTask> others, int notShown) {}
+      List<OverviewTask> next,
+      boolean finished,
+      List<OverviewTask> others,
+      int queued,
+      List<WaitingRow> waiting) {}
+
+  /**
+   * The parts that follow a decision to hold a review.
+   *
+   * @param begun whether work on a later stage has been recorded, so that the decision no longer
+   *     leads the page
+   */
+  public record ReviewWork(
+      boolean begun,
+      List<DraftCard> draft,
+      List<ReviewerCard> reviewer,
+      List<FamilyContactCard> familyContact) {}
 }

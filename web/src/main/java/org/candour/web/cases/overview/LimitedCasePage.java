@@ -1,6 +1,5 @@
 package org.candour.web.cases.overview;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +15,12 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.ReviewDocuments;
@@ -35,7 +32,6 @@ import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ToDo;
-import org.candour.web.common.Badge;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -97,11 +93,13 @@ public record LimitedCasePage(
         returns.stream().findFirst().map(LimitedCasePage::purpose).orElse(""),
         requests,
         about(view),
-        Stream.concat(promises(view, head.base()), new CaseOverviewBuilder(view).todo().stream())
-            .filter(
-                task ->
-                    requests.stream().noneMatch(request -> request.href().startsWith(task.href())))
-            .toList(),
+        new CaseOverviewBuilder(view)
+            .todo().stream()
+                .filter(
+                    task ->
+                        requests.stream()
+                            .noneMatch(request -> request.href().startsWith(task.href())))
+                .toList(),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         reports(view),
         sent(view, head.base()),
@@ -131,28 +129,6 @@ public record LimitedCasePage(
       group.add(person(member, view.family()));
     }
     return new About(people, adults, details(view));
-  }
-
-  /** Promises fall to the lead family contact, who is not offered a step that another role owns. */
-  private static Stream<ToDo> promises(CaseView view, String base) {
-    String lead = Owner.FamilyContact.of(view.caller().user().person()).code();
-    Optional<StepDeadline> soonest =
-        view.assessment().all().stream()
-            .flatMap(
-                review -> review.steps().stream().filter(step -> !isOffered(view, review, step)))
-            .flatMap(step -> step.due().stream())
-            .filter(due -> due.isOpen() && due.responsibleParty().equals(lead))
-            .min(StepDeadline.SOONEST);
-    Instant now = view.assessment().about();
-    return soonest.stream()
-        .map(due -> new ToDo(due.stepName(), base + "/contacts", "", Badge.of(due, now)));
-  }
-
-  private static boolean isOffered(CaseView view, ReviewStatus review, StepStatus step) {
-    return review.offers().stream()
-        .anyMatch(
-            offer ->
-                offer.step().equals(step.step().id()) && view.isTheirs(review.review(), offer));
   }
 
   private static Optional<String> subjectName(CaseView view) {

@@ -61,6 +61,11 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     return new OutcomeView(decision.step().name(), outcome.label(), details, links);
   }
 
+  /** Returns the page that explains the decision. */
+  String href() {
+    return links.isEmpty() ? "" : links.get(0).href();
+  }
+
   private static boolean wasSentUnsigned(ReviewStatus review, CaseView view) {
     return review.type().report().stream()
             .flatMap(report -> report.sentAt().stream())

@@ -160,7 +160,7 @@ public class SectionRemovalController extends AbstractController {
         .map(
             task ->
                 Link.to(
-                    "Case " + task.reference() + ": " + task.row().name(),
+                    "Case " + task.reference() + ": " + task.task().name(),
                     Urls.of("p", partnershipId, "cases", task.reference())))
         .distinct();
   }

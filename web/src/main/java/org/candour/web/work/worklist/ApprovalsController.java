@@ -9,6 +9,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeView;
@@ -31,8 +32,8 @@ public class ApprovalsController extends AbstractController {
   /**
    * View model for the approvals page.
    *
-   * @param decisions endorsements and individual decisions in cases
-   * @param documents reports, minutes, policy changes and other records
+   * @param decisions endorsements, individual decisions and sign-offs in cases
+   * @param documents minutes, policy changes and other records
    */
   public record ApprovalsPage(List<TaskLine> decisions, List<Link> documents) {}
 
@@ -47,9 +48,15 @@ public class ApprovalsController extends AbstractController {
         Page.of(caller, MenuSection.APPROVALS, "Approvals"),
         new ApprovalsPage(
             pending.approvals().stream().map(task -> TaskLine.of(task, caller, at)).toList(),
-            AttentionLinks.approvals(
-                caller,
-                pending,
-                homeService.documentApprovals(caller.user()).orElseThrow(NotFoundException::new))));
+            Stream.concat(
+                    AttentionLinks.approvals(
+                        caller,
+                        pending,
+                        homeService
+                            .documentApprovals(caller.user())
+                            .orElseThrow(NotFoundException::new))
+                        .stream(),
+                    AttentionLinks.meetingRecords(caller, pending, false).stream())
+                .toList()));
   }
 }

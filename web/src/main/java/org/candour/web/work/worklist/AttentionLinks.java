@@ -22,7 +22,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.reports.ReportTask;
 import org.candour.proof.ByteString;
 import org.candour.web.assurance.learning.SharedLearningLine;
 import org.candour.web.cases.CaseHeader;
@@ -30,7 +29,6 @@ import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.policy.tasks.OpenQuestions;
-import org.candour.web.reviews.documents.DocumentUrls;
 
 /** Finds what needs a user's attention besides their tasks, as links. */
 @ApplicationScoped
@@ -48,6 +46,7 @@ public class AttentionLinks {
     return Stream.of(
             referredTexts(caller, attention.referredTexts()),
             approvals(caller, pending, attention.approvals()),
+            recordsToCheck(caller, pending),
             accessRequests(caller, pending),
             accounts(caller, attention.accounts()),
             attention.learning().stream().map(SharedLearningLine::task).toList(),
@@ -60,49 +59,16 @@ public class AttentionLinks {
         .toList();
   }
 
-  /**
-   * Returns the reports, policy changes, minutes, meeting records and returns that await approval.
-   */
+  /** Returns the policy changes, minutes, meeting records and returns that await approval. */
   static List<Link> approvals(
       Caller caller, HomeView.Pending pending, Attention.Approvals documents) {
     return Stream.of(
-            reports(caller, pending),
-            drafts(caller, pending),
             policyVersion(caller, pending),
             minutes(caller, documents.minutes()),
             publicMeetings(caller, documents.meetings()),
-            meetingRecords(caller, pending),
+            meetingRecords(caller, pending, true),
             returnApprovals(caller, documents.returns()))
         .flatMap(List::stream)
-        .toList();
-  }
-
-  private static List<Link> reports(Caller caller, HomeView.Pending pending) {
-    return pending.reports().stream()
-        .map(
-            task ->
-                Link.to(
-                    task.name()
-                        + (task.kind() == ReportTask.Kind.WRITE_SECTION ? " for " : " for case ")
-                        + task.reference()
-                        + task.dueDate().map(day -> ", due " + LondonTime.format(day)).orElse(""),
-                    CaseHeader.url(caller, task.reference())
-                        + (task.isPublication()
-                            ? Urls.of("publication")
-                            : Urls.of("reviews", task.review(), "report"))))
-        .toList();
-  }
-
-  private static List<Link> drafts(Caller caller, HomeView.Pending pending) {
-    return pending.drafts().stream()
-        .map(
-            task ->
-                Link.to(
-                    task.name()
-                        + ", case "
-                        + task.reference()
-                        + task.closes().map(day -> ", due " + LondonTime.format(day)).orElse(""),
-                    DocumentUrls.page(caller, task.reference(), task.review(), task.document())))
         .toList();
   }
 
@@ -118,8 +84,23 @@ public class AttentionLinks {
         .toList();
   }
 
-  private static List<Link> meetingRecords(Caller caller, HomeView.Pending pending) {
+  /** Checking a record that already counts is optional, so several such records share one link. */
+  private static List<Link> recordsToCheck(Caller caller, HomeView.Pending pending) {
+    List<Link> records = meetingRecords(caller, pending, false);
+    return records.size() < 2
+        ? records
+        : List.of(
+            Link.to(
+                "Check " + records.size() + " records of meetings that you attended",
+                Urls.of("p", caller.user().partnership().value(), "approvals")));
+  }
+
+  /**
+   * Links to the meeting records that count only once confirmed, or to those that already count.
+   */
+  static List<Link> meetingRecords(Caller caller, HomeView.Pending pending, boolean waiting) {
     return pending.records().stream()
+        .filter(record -> record.waits() == waiting)
         .map(
             record ->
                 Link.to(

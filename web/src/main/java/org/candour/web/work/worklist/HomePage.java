@@ -86,7 +86,9 @@ public record HomePage(
         meetings(view),
         view.timeliness().map(HomePage::timeliness).stream().toList(),
         ContactCard.of(view.contact()),
-        PartnershipLinks.outsideMenu(caller));
+        caller.role() == PrimaryRole.BUSINESS_UNIT
+            ? List.of()
+            : PartnershipLinks.outsideMenu(caller));
   }
 
   private static Tasks tasks(HomeView view, List<Link> attention, String base) {

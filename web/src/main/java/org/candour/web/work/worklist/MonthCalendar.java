@@ -125,11 +125,7 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
     return view.reviews().rows().stream()
         .flatMap(
             review ->
-                review
-                    .nextTask()
-                    .filter(next -> !next.agencies().isEmpty())
-                    .flatMap(next -> next.task().dueAt())
-                    .stream()
+                review.returnsDue().stream()
                     .map(
                         due ->
                             new Event(

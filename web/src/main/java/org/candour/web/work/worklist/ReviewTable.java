@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
 import org.candour.application.work.home.HomeView;
@@ -19,11 +18,12 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.reviews.reports.ReportSummary;
 
 /**
  * View model for the table of live reviews.
@@ -31,7 +31,7 @@ import org.candour.web.reviews.reports.ReportSummary;
  * @param note says that only the most urgent are shown; empty if all are
  */
 public record ReviewTable(String heading, String note, String allCases, List<Group> groups) {
-  private static final String PREPARE = "Prepare for the meeting";
+
   private static final int MAX_DOTS = 8;
   private static final int MAX_SEGMENTS = 31;
 
@@ -141,11 +141,10 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   }
 
   private static Optional<DueLabel> due(LiveReviews.NextTask next, HomeView view) {
-    if (taskName(next, view).equals(PREPARE)) {
-      return Optional.empty();
-    }
-    OpenTaskRow task = next.task();
-    return task.dueAt().map(due -> DueLabel.of(due, task.target(), next.lateBy(), view.now()));
+    Task task = next.task();
+    return task.dueBefore()
+        .filter(due -> !task.isAhead(view.now()))
+        .map(due -> DueLabel.of(due, task.isTarget(), next.lateBy(), view.now()));
   }
 
   private static Clock clock(ClockSnapshot.Reading reading, Instant now) {
@@ -190,33 +189,19 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   }
 
   private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
-    boolean canManage = view.caller().canManageCases();
-    if (next.reportTask().isPresent()) {
-      String caseUrl = CaseHeader.url(view.caller(), reference);
+    Task task = next.task();
+    if (task.isAhead(view.now())) {
+      LocalDate day = LondonTime.dayOf(task.timing().from().orElseThrow());
       return Link.to(
-          next.reportTask().get(),
-          canManage ? ReportSummary.url(caseUrl, next.task().review()) : "");
+          task.kind() == Task.Kind.DECIDE_AT_MEETING
+              ? "Waiting for the meeting"
+              : "Nothing to do until " + CaseDates.brief(day, LondonTime.dayOf(view.now())),
+          "");
     }
-    if (next.agencies().isEmpty()) {
-      return Link.to(
-          taskName(next, view),
-          canManage ? TaskLine.href(view.caller(), reference, next.task()) : "");
+    if (next.own()) {
+      return Link.to(task.name(), TaskLine.href(view.caller(), reference, task));
     }
-    String agencies =
-        next.agencies().size() == 1 ? next.agencies().get(0) : next.agencies().size() + " agencies";
-    return canManage && next.task().isOverdue(view.now())
-        ? Link.to("Chase " + agencies, CaseHeader.url(view.caller(), reference))
-        : Link.to("Waiting for " + agencies, "");
-  }
-
-  /** Until its meeting starts, a decision is named as the case overview names it. */
-  private static String taskName(LiveReviews.NextTask next, HomeView view) {
-    OpenTaskRow task = next.task();
-    if (task.kind() != OpenTaskRow.Kind.MEETING || !view.caller().canManageMeetings()) {
-      return task.name();
-    }
-    return next.meeting()
-        .map(meeting -> view.now().isBefore(meeting.startsAt()) ? PREPARE : task.name())
-        .orElse("Book a meeting");
+    String several = next.owners() + (task.kind().isForAgency() ? " agencies" : " people");
+    return Link.to("Waiting for " + (next.owners() > 1 ? several : task.owner().name()), "");
   }
 }

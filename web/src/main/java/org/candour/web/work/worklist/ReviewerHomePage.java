@@ -7,6 +7,7 @@ import org.candour.application.reviews.commission.AssignedReview;
 import org.candour.application.work.home.HomeView;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.DueLabel;
 
 /** View model of a reviewer's home page: their reviews, then the usual tasks and contact. */
 public record ReviewerHomePage(HomePage home, List<Card> reviews) {

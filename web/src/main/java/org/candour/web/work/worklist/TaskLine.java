@@ -6,9 +6,11 @@ import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.rule.Plural;
+import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Urls;
 
 /**
@@ -40,19 +42,21 @@ public record TaskLine(String name, String href, String about, String agency, Du
             : DueLabel.of(row.dueBefore(), passed && !row.overdue(), Optional.empty(), now));
   }
 
-  static TaskLine of(ListRows.OpenTask task, Caller caller, Instant now) {
-    OpenTaskRow row = task.row();
+  static TaskLine of(ListRows.OpenTask listed, Caller caller, Instant now) {
+    Task task = listed.task();
+    boolean own =
+        task.owner().agency().filter(caller.agencies()::contains).isPresent()
+            && caller.agencies().size() == 1;
+    int followers = task.rank().followers();
     return new TaskLine(
-        row.name(),
-        href(caller, task.reference(), row),
-        about(task.subject(), task.reference()),
-        caller.agencies().size() > 1
-                || !caller.agencies().contains(row.responsibleParty().replaceFirst("^agency:", ""))
-            ? task.agency()
-            : "",
-        row.dueAt()
-            .map(due -> DueLabel.of(due, row.target(), Optional.empty(), now))
-            .orElseGet(() -> DueLabel.waiting(row.waitingSince(), now)));
+        task.name(),
+        href(caller, listed.reference(), task),
+        about(listed.subject(), listed.reference())
+            + (followers == 0 ? "" : ". Then " + Plural.count(followers, "more task")),
+        task.owner().agency().isPresent() && !own ? task.owner().name() : "",
+        task.dueBefore()
+            .map(due -> DueLabel.of(due, task.isTarget(), Optional.empty(), now))
+            .orElseGet(() -> DueLabel.waiting(task.timing().since(), now)));
   }
 
   static String about(String subject, String reference) {
@@ -60,7 +64,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
   }
 
   /** Returns the URL that leads to the page where a task is done. */
-  static String href(Caller caller, String reference, OpenTaskRow task) {
+  static String href(Caller caller, String reference, Task task) {
     return stepUrl(
         caller, reference, task.review().isEmpty() ? "case" : task.review(), task.step());
   }

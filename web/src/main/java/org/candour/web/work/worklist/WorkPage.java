@@ -63,7 +63,7 @@ public record WorkPage(
     return new WorkPage(
         List.of(
             new Link("Your tasks", list + query(true, filter.due()), mine),
-            new Link("Everyone’s tasks", list + query(false, filter.due()), !mine)),
+            new Link("Everyone’s deadlines", list + query(false, filter.due()), !mine)),
         List.of(
             new Link("All", list + query(mine, Due.ALL), filter.due() == Due.ALL),
             new Link(

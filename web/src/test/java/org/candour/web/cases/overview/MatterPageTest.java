@@ -33,7 +33,11 @@ class MatterPageTest {
     CaseView view = fixture.view();
     CasePage overview =
         new CaseOverviewBuilder(view)
-            .page(true, null, new ReturnsPageBuilder(view, Map.of(), Map.of(), true));
+            .page(
+                true,
+                null,
+                new ReturnsPageBuilder(view, Map.of(), Map.of(), true),
+                Optional.empty());
 
     String html =
         TestPageRenderer.page(

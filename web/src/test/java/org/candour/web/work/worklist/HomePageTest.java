@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.store.progress.OpenTaskRow;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.reviews.commission.AssignedReview;
 import org.candour.application.work.home.BusinessUnitContact;
@@ -25,6 +24,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
@@ -66,25 +67,13 @@ class HomePageTest {
   }
 
   private static HomeView view(PrimaryRole role, LiveReviews reviews) {
-    OpenTaskRow undated =
-        new OpenTaskRow(
-            "review-1",
-            "appoint",
-            "post:chair",
-            OpenTaskRow.Kind.OTHER,
-            0,
-            "Appoint a reviewer",
-            Optional.empty(),
-            false,
-            LondonTime.dayOf(NOW));
+    Task undated = task(Task.Kind.DO, "Appoint a reviewer", Optional.empty(), Optional.empty());
     return new HomeView(
         caller(role),
         NOW,
         true,
-        new HomeView.Tasks(
-            List.of(), List.of(new ListRows.OpenTask("T-9", "", undated, "")), 1, false),
-        new HomeView.Pending(
-            List.of(), List.of(), Optional.empty(), List.of(), List.of(), List.of()),
+        new HomeView.Tasks(List.of(), List.of(new ListRows.OpenTask("T-9", "", undated)), 1, false),
+        new HomeView.Pending(List.of(), List.of(), Optional.empty(), List.of()),
         reviews,
         List.of(MEETING),
         Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
@@ -93,6 +82,20 @@ class HomePageTest {
             new HomeView.AgencyCount("icb", "Health", 1)),
         Optional.of(new HomeView.Timeliness(3, 4, false)),
         Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())));
+  }
+
+  private static Task task(
+      Task.Kind kind, String name, Optional<Instant> from, Optional<Instant> due) {
+    return new Task(
+        "review-1",
+        "step",
+        kind,
+        kind.isForAgency()
+            ? new TaskOwner("agency:hospital", "The hospital")
+            : TaskOwner.BUSINESS_UNIT,
+        name,
+        new Task.Timing(TODAY, from, due.map(before -> new Task.Due(before, false, ""))),
+        Task.Rank.FIRST);
   }
 
   private static String render(HomeView view) {
@@ -118,7 +121,8 @@ class HomePageTest {
             "/cases/NS-1/reviewer");
   }
 
-  private static LiveReviews.Review waitingForHospital(Instant returnDue) {
+  private static LiveReviews.Review withNext(Task.Kind kind, String name, Optional<Instant> from) {
+    Instant returnDue = NOW.plusSeconds(1);
     ClockSnapshot clock =
         new ClockSnapshot(
             "Report due",
@@ -128,17 +132,7 @@ class HomePageTest {
             15,
             false,
             false);
-    OpenTaskRow task =
-        new OpenTaskRow(
-            "review-1",
-            "returns",
-            "agency:hospital",
-            OpenTaskRow.Kind.RETURN,
-            0,
-            "Send your return",
-            Optional.of(returnDue),
-            false,
-            LondonTime.dayOf(NOW));
+    Task task = task(kind, name, from, Optional.of(returnDue));
     return new LiveReviews.Review(
         "T-1",
         "Evie <H>",
@@ -159,13 +153,8 @@ class HomePageTest {
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
         true,
-        Optional.of(
-            new LiveReviews.NextTask(
-                task,
-                List.of("The hospital"),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty())));
+        Optional.of(new LiveReviews.NextTask(task, !kind.isForAgency(), 1, Optional.empty())),
+        Optional.of(returnDue));
   }
 
   private static LiveReviews only(LiveReviews.Review review, long total) {
@@ -218,7 +207,10 @@ class HomePageTest {
   @Test
   void shows_the_manager_a_clock_returns_and_whom_to_chase() {
     String html =
-        render(view(PrimaryRole.BUSINESS_UNIT, only(waitingForHospital(NOW.minusSeconds(1)), 200)));
+        render(
+            view(
+                PrimaryRole.BUSINESS_UNIT,
+                only(withNext(Task.Kind.CHASE, "Chase The hospital", Optional.empty()), 200)));
 
     assertThat(html)
         .containsSubsequence(
@@ -237,13 +229,16 @@ class HomePageTest {
   }
 
   @Test
-  void does_not_chase_a_return_before_it_is_due() {
+  void says_whom_a_review_is_waiting_for() {
     String html =
-        render(view(PrimaryRole.BUSINESS_UNIT, only(waitingForHospital(NOW.plusSeconds(1)), 1)));
+        render(
+            view(
+                PrimaryRole.BUSINESS_UNIT,
+                only(withNext(Task.Kind.RETURN, "Send your return", Optional.empty()), 1)));
 
     assertThat(html)
         .contains("Waiting for The hospital")
-        .doesNotContain("Chase The", "most urgent");
+        .doesNotContain("Send your return", "most urgent");
   }
 
   @Test
@@ -287,30 +282,13 @@ class HomePageTest {
   }
 
   @Test
-  void an_unfinished_report_is_the_next_task() {
-    LiveReviews.Review waiting = waitingForHospital(NOW.plusSeconds(1));
-    LiveReviews.Review reporting =
-        new LiveReviews.Review(
-            waiting.reference(),
-            waiting.subject(),
-            waiting.typeName(),
-            waiting.progress(),
-            waiting.clock(),
-            waiting.meeting(),
-            false,
-            waiting
-                .nextTask()
-                .map(
-                    next ->
-                        new LiveReviews.NextTask(
-                            next.task(),
-                            List.of(),
-                            Optional.empty(),
-                            Optional.of("Prepare the report"),
-                            Optional.empty())));
+  void does_not_offer_a_decision_before_its_meeting() {
+    LiveReviews.Review booked =
+        withNext(
+            Task.Kind.DECIDE_AT_MEETING, "Record the decision", Optional.of(NOW.plusSeconds(1)));
 
-    assertThat(render(view(PrimaryRole.BUSINESS_UNIT, only(reporting, 1))))
-        .contains("Prepare the report", "/reviews/review-1/report")
-        .doesNotContain("Send your return");
+    assertThat(render(view(PrimaryRole.BUSINESS_UNIT, only(booked, 1))))
+        .contains("Waiting for the meeting")
+        .doesNotContain("Record the decision");
   }
 }

@@ -2,9 +2,10 @@ package org.candour.application.common.store.progress;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.engine.tasks.Task;
 
 /** The projected reviews and open tasks of one case. */
-public record CaseProgress(List<ReviewProgressRow> reviews, List<OpenTaskRow> tasks) {
+public record CaseProgress(List<ReviewProgressRow> reviews, List<Task> tasks) {
   public CaseProgress {
     reviews = List.copyOf(reviews);
     tasks = List.copyOf(tasks);
@@ -14,7 +15,8 @@ public record CaseProgress(List<ReviewProgressRow> reviews, List<OpenTaskRow> ta
     return reviews.stream().filter(row -> row.review().equals(id)).findFirst();
   }
 
-  public List<OpenTaskRow> tasksOf(String review) {
-    return tasks.stream().filter(task -> task.review().equals(review)).toList();
+  /** Returns the tasks of a review, with those of the case itself. */
+  public List<Task> tasksOf(String review) {
+    return tasks.stream().filter(task -> task.concerns(review)).toList();
   }
 }

@@ -3,14 +3,13 @@ package org.candour.application.common.store.progress;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
- * The projection of review progress and open tasks.
+ * The projection of review progress.
  *
  * <p>A query for reviews returns those that the scope reads in full. It does not apply outstanding
  * declarations or limits on papers, so check its rows against the case before showing them to
@@ -20,10 +19,10 @@ public interface ProgressRepository {
   /** Stores the reviews of a case, marked with the row's tag and calendar. */
   void replaceReviews(PartnershipId partnership, CaseRow inCase, List<ReviewProgressRow> reviews);
 
-  /** Stores the open tasks of a case, writing only those that have changed. */
-  void replaceTasks(PartnershipId partnership, String caseId, List<OpenTaskRow> tasks);
-
-  /** Returns up to {@code maximum} cases after this id whose reviews are missing or out of date. */
+  /**
+   * Returns up to {@code maximum} cases after this id whose reviews or tasks are missing or out of
+   * date.
+   */
   List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum);
 
   /** Returns the reviews of the given cases. */
@@ -63,25 +62,6 @@ public interface ProgressRepository {
   List<ReviewItem> concludedSince(
       PartnershipId partnership, AccessScope scope, LocalDate day, int maximum);
 
-  /** Returns the open tasks of the given cases by case id, without checking access. */
-  Map<String, List<OpenTaskRow>> tasksOf(PartnershipId partnership, List<String> caseIds);
-
-  /**
-   * Returns the tasks without a due date, oldest case first. A decision for a meeting is no one's
-   * own task.
-   *
-   * @param own whether to return only the scope's own tasks. Only a scope with access to every case
-   *     gets anyone else's
-   */
-  List<OpenTaskItem> undatedTasks(
-      PartnershipId partnership, AccessScope scope, boolean own, int maximum);
-
-  /** Returns the scope's own approvals, soonest first. */
-  List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int maximum);
-
-  /** Counts overdue returns, stopping at {@code maximum}. */
-  long countOverdueReturns(PartnershipId partnership, AccessScope scope, Instant now, long maximum);
-
   /** Returns the cases with a matching review, newest first. */
   List<CaseRow> matching(
       PartnershipId partnership,
@@ -94,8 +74,4 @@ public interface ProgressRepository {
   /** Counts the cases that {@link #matching} finds. */
   long countMatching(
       PartnershipId partnership, AccessScope scope, CaseFilter cases, ReviewFilter reviews);
-
-  /** Returns the open tasks for one step of a review type, or of the duties of the case itself. */
-  List<OpenTaskItem> tasksAtStep(
-      PartnershipId partnership, AccessScope scope, String reviewType, String step, int maximum);
 }

@@ -1,4 +1,4 @@
-package org.candour.web.work.worklist;
+package org.candour.web.cases;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.cases.CaseDates;
 
 /**
  * A short statement of when something is due.
@@ -16,7 +15,7 @@ import org.candour.web.cases.CaseDates;
  */
 public record DueLabel(String text, String urgency) {
   /** Describes a task that has no due date by how long it has waited. */
-  static DueLabel waiting(LocalDate since, Instant now) {
+  public static DueLabel waiting(LocalDate since, Instant now) {
     long days = ChronoUnit.DAYS.between(since, LondonTime.dayOf(now));
     return new DueLabel(days < 1 ? "No due date" : "Waiting " + Plural.count(days, "day"), "");
   }
@@ -29,7 +28,8 @@ public record DueLabel(String text, String urgency) {
    * @param lateBy how late it is, such as "2 working days", if that is known; less than one unit is
    *     left unsaid
    */
-  static DueLabel of(Instant dueBefore, boolean target, Optional<String> lateBy, Instant now) {
+  public static DueLabel of(
+      Instant dueBefore, boolean target, Optional<String> lateBy, Instant now) {
     if (!now.isBefore(dueBefore)) {
       String late =
           lateBy.filter(by -> Character.isDigit(by.charAt(0))).map(by -> by + " ").orElse("")

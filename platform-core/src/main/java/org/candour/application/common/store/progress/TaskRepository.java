@@ -1,0 +1,61 @@
+package org.candour.application.common.store.progress;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.DueFilter;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.tasks.Task;
+
+/** The projection of every case's tasks. Queries cover only the cases that their scope can open. */
+public interface TaskRepository {
+
+  /** Stores the tasks of a case, writing only those that have changed. */
+  void replace(PartnershipId partnership, String caseId, List<Task> tasks);
+
+  /** Notes that a case's tasks are up to date. Saving the case itself also does this. */
+  void markCurrent(PartnershipId partnership, String caseId);
+
+  /** Returns all the tasks of the given cases by case id, without checking access. */
+  Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds);
+
+  /**
+   * Returns the scope's own current tasks that are due within the filter's dates, soonest first.
+   */
+  List<OpenTaskItem> dated(
+      PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, int maximum);
+
+  /** Counts what {@link #dated} finds, stopping at {@code maximum}. */
+  long countDated(
+      PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, long maximum);
+
+  /**
+   * Returns the current tasks without a due date, oldest case first.
+   *
+   * @param own whether to return only the scope's own tasks. Only a scope with access to every case
+   *     gets anyone else's
+   */
+  List<OpenTaskItem> undated(
+      PartnershipId partnership, AccessScope scope, boolean own, Instant now, int maximum);
+
+  /** Returns the scope's own current tasks of these kinds, soonest first. */
+  List<OpenTaskItem> ofKinds(
+      PartnershipId partnership,
+      AccessScope scope,
+      List<Task.Kind> kinds,
+      Instant now,
+      int maximum);
+
+  /**
+   * Returns everyone's tasks for one step of a review type, or of the duties of the case itself.
+   */
+  List<OpenTaskItem> atStep(
+      PartnershipId partnership, AccessScope scope, String reviewType, String step, int maximum);
+
+  /**
+   * Counts the overdue returns in the reviews that the scope reads in full, stopping at {@code
+   * maximum}.
+   */
+  long countOverdueReturns(PartnershipId partnership, AccessScope scope, Instant now, long maximum);
+}

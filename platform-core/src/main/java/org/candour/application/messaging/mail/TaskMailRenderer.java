@@ -1,0 +1,235 @@
+package org.candour.application.messaging.mail;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.candour.application.cases.notes.NoteService;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Words a task or agenda item. There is nothing to send if it is done or has passed to another
+ * owner.
+ */
+record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
+  private static final String COVER =
+      "You are receiving this because you are covering for a colleague.";
+
+  /** Words a step that is still the task of the recipient, or of a colleague whom they cover. */
+  Optional<MailItem> stepTask(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
+    CaseTasks tasks = new CaseTasks(loaded.caseFile(), loaded.assessment());
+    return find(tasks, row.about())
+        .flatMap(
+            task ->
+                forRecipient(
+                    row,
+                    loaded,
+                    new ReviewStepKey(task.review(), task.step()),
+                    person -> tasks.isFor(task, person),
+                    task(MailKind.of(row.kind()), task, loaded.assessment(), caseRow.reference())));
+  }
+
+  /** Words a case that is still on the agenda of a body that the recipient sits on. */
+  Optional<MailItem> agenda(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
+    Assessment assessment = loaded.assessment();
+    Authority authority = authority(loaded.caseFile());
+    return PendingTask.in(assessment).stream()
+        .filter(step -> step.code().equals(row.about()))
+        .findFirst()
+        .flatMap(
+            step ->
+                assessment
+                    .review(step.review())
+                    .flatMap(review -> review.step(step.step()))
+                    .flatMap(StepStatus::planned)
+                    .flatMap(
+                        when ->
+                            forRecipient(
+                                row,
+                                loaded,
+                                new ReviewStepKey(step.review(), step.step()),
+                                person ->
+                                    step.isFor(person, loaded.caseFile(), authority, assessment),
+                                agendaItem(step, when, caseRow.reference()))));
+  }
+
+  private Optional<MailItem> forRecipient(
+      OutboxRow row,
+      LoadedCase loaded,
+      ReviewStepKey step,
+      Predicate<PersonId> isOwner,
+      MailItem item) {
+    VisibleCase visible = Engine.visibleTo(loaded.caseFile(), loaded.assessment(), row.person());
+    boolean mustDeclare = !visible.toDeclare().isEmpty();
+    boolean seen =
+        visible
+            .assessment()
+            .review(step.review())
+            .flatMap(review -> review.step(step.step()))
+            .isPresent();
+    if (!context.isFor(row.person(), isOwner) || !(mustDeclare || seen)) {
+      return Optional.empty();
+    }
+    MailItem worded = mustDeclare ? item.withDeclarationFirst() : item;
+    return Optional.of(isOwner.test(row.person()) ? worded : worded.withOpening(COVER));
+  }
+
+  private Optional<Task> find(CaseTasks tasks, String code) {
+    return tasks.all().stream()
+        .filter(
+            task -> task.code().equals(code) && AssignmentNotifier.isEmailed(task, context.now()))
+        .findFirst();
+  }
+
+  /** Words a task for a recipient who is not a user, if it is still outstanding. */
+  Optional<MailItem> outstandingTask(OutboxRow row, String code) {
+    return context
+        .tx()
+        .cases()
+        .byId(context.partnership(), row.subject())
+        .flatMap(
+            caseRow -> {
+              LoadedCase loaded = context.data().cases().load(caseRow, context.now());
+              return find(new CaseTasks(loaded.caseFile(), loaded.assessment()), code)
+                  .map(
+                      task ->
+                          task(
+                              MailKind.of(row.kind()),
+                              task,
+                              loaded.assessment(),
+                              caseRow.reference()));
+            });
+  }
+
+  private Authority authority(CaseFile caseFile) {
+    return Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
+  }
+
+  private MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {
+    ReviewStatus review = assessment.review(task.review()).orElseThrow();
+    TaskMailText text =
+        new TaskMailText(
+            kind,
+            reference,
+            task.dueBefore().filter(due -> !task.isTarget()),
+            context.now(),
+            sender);
+    if (!task.kind().isForAgency() || review.type().isOfCase()) {
+      return text.task(task.name(), MailItem.Link.to("Open the case", "cases", reference));
+    }
+    List<String> path =
+        List.of("cases", reference, "reviews", task.review(), "steps", task.step(), "return");
+    return task.kind() == Task.Kind.RETURN
+        ? text.request(review.type().name(), task.owner().name(), meetingThatNeeds(review), path)
+        : text.task(task.name(), new MailItem.Link("Reply for " + task.owner().name(), path));
+  }
+
+  private String meetingThatNeeds(ReviewStatus review) {
+    return review.steps().stream()
+        .filter(step -> !step.isDone() && step.step() instanceof Step.Decision)
+        .filter(step -> step.step().owner() instanceof Owner.OfBody)
+        .flatMap(
+            step ->
+                step.planned().filter(when -> when.last().isAfter(context.now())).stream()
+                    .map(
+                        when ->
+                            " We need it for the meeting of "
+                                + step.step().owner().displayText()
+                                + " on "
+                                + MailDates.brief(when.day())
+                                + "."))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static MailItem agendaItem(PendingTask task, EventTime when, String reference) {
+    return MailItem.of(
+        MailKind.AGENDA,
+        "On the agenda: "
+            + task.owner().name()
+            + ", "
+            + MailDates.brief(when)
+            + " ("
+            + reference
+            + ")",
+        "Case " + reference + " is on the agenda for " + MailDates.full(when) + ".",
+        MailItem.Link.to("Open the case", "cases", reference),
+        "If you know the people involved or have worked with them, declare this before the meeting.");
+  }
+
+  /** Words an action that is still assigned to the recipient, identified only by its number. */
+  Optional<MailItem> action(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
+    CaseFile caseFile = loaded.caseFile();
+    ActionOwners owners = ActionOwners.of(caseFile, authority(caseFile));
+    Predicate<PersonId> hasAccess =
+        person -> Engine.checkAccess(caseFile, loaded.assessment(), person).open();
+    String number = ActionNotifier.number(row.about());
+    Optional<ActionStatus> found =
+        loaded.assessment().plan().action(ActionNotifier.action(row.about()));
+    if (found.isEmpty() || !found.get().state().isOpen()) {
+      return Optional.empty();
+    }
+    ActionStatus action = found.get();
+    Predicate<PersonId> isOwner =
+        person -> owners.isAssignedTo(person, action, hasAccess.test(person));
+    MailItem item =
+        dueOn(action.by(), row, caseRow)
+            .task(
+                "Complete action " + number,
+                MailItem.Link.to(
+                    "Read the action and record your progress",
+                    "cases",
+                    caseRow.reference(),
+                    "actions",
+                    number));
+    if (isOwner.test(row.person())) {
+      return Optional.of(item);
+    }
+    return hasAccess.test(row.person()) && context.isFor(row.person(), isOwner)
+        ? Optional.of(item.withOpening(COVER))
+        : Optional.empty();
+  }
+
+  /** Words an open task that the recipient set for themselves, without its text. */
+  Optional<MailItem> privateTask(OutboxRow row, CaseRow caseRow) {
+    return NoteService.of(context.tx(), context.partnership(), caseRow.id(), row.person()).stream()
+        .filter(note -> note.about().equals(row.about()) && note.isOpen())
+        .flatMap(note -> note.by().stream())
+        .findFirst()
+        .map(
+            due ->
+                dueOn(due, row, caseRow)
+                    .task(
+                        "Your private task",
+                        MailItem.Link.to(
+                            "Open your notes", "cases", caseRow.reference(), "notes")));
+  }
+
+  private TaskMailText dueOn(LocalDate day, OutboxRow row, CaseRow caseRow) {
+    return new TaskMailText(
+        MailKind.of(row.kind()),
+        caseRow.reference(),
+        Optional.of(LondonTime.endOf(day)),
+        context.now(),
+        sender);
+  }
+}

@@ -1,0 +1,121 @@
+package org.candour.application.work.worklist;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.DueDateRepository;
+import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.tasks.TaskOwner;
+
+/**
+ * The dated rows of a work list, soonest first: the caller's own tasks, or everyone's deadlines.
+ */
+sealed interface DatedWork {
+
+  List<ListRows.WorkRow> rows(DueFilter dates, long skip, int maximum);
+
+  /** Counts the rows, stopping at {@code maximum}. */
+  long count(DueFilter dates, long maximum);
+
+  static DatedWork of(WorkListQueries lists, boolean own) {
+    AccessScope scope = lists.checkedForExclusions(lists.owingScope());
+    return own
+        ? Own.of(lists.request(), scope)
+        : new Deadlines(
+            lists.request(),
+            scope.owing(lists.callerOwnerCodes()),
+            new WorkRowMapper(lists.request(), scope.responsibleParty()));
+  }
+
+  /** Every deadline that the caller may see, including those of steps that cannot start yet. */
+  record Deadlines(RequestContext request, AccessScope scope, WorkRowMapper mapper)
+      implements DatedWork {
+    @Override
+    public List<ListRows.WorkRow> rows(DueFilter dates, long skip, int maximum) {
+      return request
+          .tx()
+          .dueDates()
+          .next(request.partnership(), scope, dates, skip, maximum)
+          .stream()
+          .map(mapper::of)
+          .toList();
+    }
+
+    @Override
+    public long count(DueFilter dates, long maximum) {
+      DueDateRepository deadlines = request.tx().dueDates();
+      return maximum == Long.MAX_VALUE
+          ? deadlines.count(request.partnership(), scope, dates)
+          : deadlines.countUpTo(request.partnership(), scope, dates, maximum);
+    }
+  }
+
+  /** The caller's tasks in cases, with their recurring duties outside any case. */
+  record Own(RequestContext request, AccessScope scope, List<DueRow> recurring)
+      implements DatedWork {
+
+    static Own of(RequestContext request, AccessScope scope) {
+      List<String> journals =
+          Stream.concat(
+                  Stream.of(BodyFile.NO_BODY),
+                  request.data().history().versions().stream()
+                      .flatMap(version -> version.bodies().keySet().stream()))
+              .distinct()
+              .map(Ids::ofBody)
+              .toList();
+      return new Own(
+          request,
+          scope,
+          request.tx().dueDates().ofBodies(request.partnership(), journals).stream()
+              .filter(
+                  row ->
+                      scope.responsibleParty().contains(TaskOwner.codeFor(row.responsibleParty())))
+              .toList());
+    }
+
+    @Override
+    public List<ListRows.WorkRow> rows(DueFilter dates, long skip, int maximum) {
+      WorkRowMapper mapper = new WorkRowMapper(request, scope.responsibleParty());
+      int read = (int) Math.min(Integer.MAX_VALUE, skip + maximum);
+      Stream<Map.Entry<Instant, Supplier<ListRows.WorkRow>>> tasks =
+          tasks().dated(request.partnership(), scope, dates, request.now(), read).stream()
+              .map(item -> Map.entry(item.task().dueBefore().orElseThrow(), () -> mapper.of(item)));
+      Stream<Map.Entry<Instant, Supplier<ListRows.WorkRow>>> duties =
+          recurring.stream()
+              .filter(dates::matches)
+              .map(
+                  row ->
+                      Map.entry(
+                          row.dueAt(), () -> mapper.of(new DueItem("", Optional.empty(), row))));
+      return Stream.concat(tasks, duties)
+          .sorted(Map.Entry.comparingByKey())
+          .skip(skip)
+          .limit(maximum)
+          .map(row -> row.getValue().get())
+          .toList();
+    }
+
+    @Override
+    public long count(DueFilter dates, long maximum) {
+      return Math.min(
+          maximum,
+          recurring.stream().filter(dates::matches).count()
+              + tasks().countDated(request.partnership(), scope, dates, request.now(), maximum));
+    }
+
+    private TaskRepository tasks() {
+      return request.tx().repository(TaskRepository.class);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package org.candour.engine.tasks;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.validation.Authority;
+
+/** Derives the tasks of a case, and says whose they are. It does not check access. */
+public record CaseTasks(CaseFile caseFile, Assessment assessment) {
+
+  /** The step of a task to check an entry again. No real step has this id. */
+  public static final String RECHECK = "look at it";
+
+  /** Returns every task in order of rank, including those that are queued or still ahead. */
+  public List<Task> all() {
+    List<PendingTask> pending = PendingTask.in(assessment);
+    List<Task> documents = new DocumentTasks(caseFile, assessment).all();
+    Map<String, Task> byCode = new LinkedHashMap<>();
+    Stream.concat(recheck().stream(), documents.stream())
+        .forEach(task -> byCode.putIfAbsent(task.code(), task));
+    for (ReviewStatus review : assessment.all()) {
+      ReviewProgress progress = ReviewProgress.of(review, assessment.about());
+      List<Task> steps =
+          new StepTasks(caseFile, assessment, review, pending)
+              .all().stream()
+                  .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
+                  .toList();
+      new TaskQueue(review, progress, unitPosts(review))
+          .arrange(steps)
+          .forEach(task -> byCode.putIfAbsent(task.code(), task));
+    }
+    List<Task> ranked = new ArrayList<>();
+    for (Task task : byCode.values()) {
+      ranked.add(
+          task.ranked(new Task.Rank(ranked.size(), task.rank().queued(), task.rank().followers())));
+    }
+    return List.copyOf(ranked);
+  }
+
+  /** While a publication is with a named person, its step is not a second task. */
+  private static boolean replaces(Task release, Task step) {
+    return release.kind() == Task.Kind.RELEASE
+        && release.review().equals(step.review())
+        && release.step().equals(step.step());
+  }
+
+  private Set<String> unitPosts(ReviewStatus review) {
+    return caseFile
+        .frameworks()
+        .version(review.version())
+        .map(Framework::businessUnitPosts)
+        .orElse(Set.of());
+  }
+
+  /** A referral must be checked on the day it arrives. Other entries get only a target date. */
+  private Optional<Task> recheck() {
+    return assessment.workList().stream()
+        .min(
+            Comparator.comparing((Assessment.WorkListItem item) -> !item.referral())
+                .thenComparing(Assessment.WorkListItem::since))
+        .map(
+            item -> {
+              LocalDate day = LondonTime.dayOf(item.since());
+              Task.Due due =
+                  new Task.Due(
+                      LondonTime.endOf(day),
+                      !item.referral(),
+                      item.rule().map(rule -> rule.id().value()).orElse(""));
+              return new Task(
+                  ReviewType.OF_CASE,
+                  RECHECK,
+                  Task.Kind.RECHECK,
+                  TaskOwner.BUSINESS_UNIT,
+                  item.referral()
+                      ? "Check a referral that did not start a review"
+                      : "Review a decision",
+                  new Task.Timing(day, Optional.empty(), Optional.of(due)),
+                  Task.Rank.FIRST);
+            });
+  }
+
+  /** Returns whether the person is, or acts for, the task's owner today. */
+  public boolean isFor(Task task, PersonId person) {
+    Authority authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    if (task.owner().isBusinessUnit()) {
+      return authority.isBusinessUnit(person);
+    }
+    if (task.kind().isForAgency()) {
+      return !authority.isBusinessUnit(person)
+          && task.owner()
+              .agency()
+              .filter(agency -> authority.represents(person, agency))
+              .isPresent();
+    }
+    return task.owner().is(person)
+        || assessment
+            .review(task.review())
+            .filter(review -> holdsRole(task, review, person, authority))
+            .isPresent();
+  }
+
+  private boolean holdsRole(Task task, ReviewStatus review, PersonId person, Authority authority) {
+    Optional<Owner> role =
+        review
+            .step(task.step())
+            .flatMap(step -> step.takenBy(assessment.facts()))
+            .filter(owner -> owner.code().equals(task.owner().code()));
+    Optional<Framework> version = caseFile.frameworks().version(review.version());
+    return role.isPresent()
+        && version.isPresent()
+        && role.get()
+            .isHeldBy(person, authority.day(), authority.seats(version.get(), assessment.facts()))
+        && new ReviewRoles(caseFile, review).admits(role.get(), person, authority);
+  }
+}

@@ -1,0 +1,146 @@
+package org.candour.engine.tasks;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReportTask;
+
+/** Turns the outstanding steps of one review into tasks. */
+record StepTasks(
+    CaseFile caseFile, Assessment assessment, ReviewStatus review, List<PendingTask> pending) {
+
+  /** How long before its due date an action's impact can usefully be checked. */
+  private static final int IMPACT_CHECK_DAYS = 14;
+
+  /** Returns the tasks in the order of their steps. */
+  List<Task> all() {
+    MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
+    List<Task> tasks = new ArrayList<>();
+    for (StepStatus status : review.steps()) {
+      if (status.isDone()) {
+        continue;
+      }
+      if (meetings.isTakenAtMeeting(status)) {
+        meetings.of(status).ifPresent(tasks::add);
+      } else if (ReviewProgress.isActionable(status) && !meetings.awaitsMeeting(status)) {
+        tasks.addAll(of(status));
+      }
+    }
+    return tasks;
+  }
+
+  private List<Task> of(StepStatus status) {
+    List<PendingTask> owed =
+        pending.stream()
+            .filter(
+                task ->
+                    task.review().equals(review.review()) && task.step().equals(status.step().id()))
+            .toList();
+    if (status.step().owner() instanceof Owner.ByAgency) {
+      return new AgencyTasks(caseFile, review, status).all(owed);
+    }
+    TaskFactory factory = new TaskFactory(review, status);
+    Optional<ReportTemplate> report =
+        review.type().report().filter(template -> template.sentAt().contains(status.step().id()));
+    Optional<String> unsigned =
+        report.flatMap(template -> ReportTask.outstanding(review, caseFile.journal()));
+    if (unsigned.isPresent()) {
+      boolean drafting = ReportStatus.of(review.review(), caseFile.journal()).assignee().isEmpty();
+      return drafting && isFirstToSend(status, report.get())
+          ? List.of(factory.task(Task.Kind.PREPARE_REPORT, TaskOwner.BUSINESS_UNIT, unsigned.get()))
+          : List.of();
+    }
+    // The owner of an escalation level may not be known yet.
+    TaskOwner owner =
+        owed.stream()
+            .findFirst()
+            .map(task -> TaskOwner.of(task.owner()))
+            .orElse(TaskOwner.BUSINESS_UNIT);
+    return List.of(factory.task(kind(status, owner), owner, name(status)).notBefore(from(status)));
+  }
+
+  private boolean isFirstToSend(StepStatus status, ReportTemplate report) {
+    return review.steps().stream()
+        .filter(
+            step -> ReviewProgress.isActionable(step) && report.sentAt().contains(step.step().id()))
+        .findFirst()
+        .filter(first -> first.step().id().equals(status.step().id()))
+        .isPresent();
+  }
+
+  private static Task.Kind kind(StepStatus status, TaskOwner owner) {
+    if (status.step() instanceof Step.Obligation duty) {
+      return duty.requests().isPresent() ? Task.Kind.REQUEST_RETURNS : Task.Kind.DO;
+    }
+    return owner.isBusinessUnit() ? Task.Kind.DO : Task.Kind.APPROVE;
+  }
+
+  static String name(StepStatus status) {
+    return status.state() == StepStatus.State.WITH_LADDER
+        ? "Settle the disagreement"
+        : status.step().taskName();
+  }
+
+  private Optional<Instant> from(StepStatus status) {
+    Optional<Instant> due = TaskFactory.due(status.due()).map(Task.Due::before);
+    if (status.step().items().isFor(StepItems.ForEach.COMPLETED_ACTION)) {
+      return due.map(
+          before -> LondonTime.startOf(LondonTime.lastDay(before).minusDays(IMPACT_CHECK_DAYS)));
+    }
+    Stream<Instant> windows =
+        status.due().stream()
+            .filter(StepDeadline::isOpen)
+            .flatMap(deadline -> deadline.opens().stream())
+            .map(DeadlineCalculation::reached);
+    Optional<Instant> returns =
+        awaitedReturns(status.step())
+            .flatMap(step -> TaskFactory.due(step.due()))
+            .map(Task.Due::before);
+    return Stream.concat(windows, returns.stream()).max(Comparator.naturalOrder());
+  }
+
+  /**
+   * Returns the returns that a step works on, while none has arrived. Such a step is the duty that
+   * comes directly after the returns, in their stage, and opens with them.
+   */
+  private Optional<StepStatus> awaitedReturns(Step step) {
+    List<Step> steps = review.type().steps();
+    int index = steps.indexOf(step);
+    if (index < 1 || !(step instanceof Step.Obligation)) {
+      return Optional.empty();
+    }
+    Step returns = steps.get(index - 1);
+    boolean worksOnThem =
+        returns.owner() instanceof Owner.ByAgency
+            && step.labels().stage().isPresent()
+            && step.labels().stage().equals(returns.labels().stage())
+            && step.guard()
+                .prerequisites()
+                .toList()
+                .equals(returns.guard().prerequisites().toList());
+    return review
+        .step(returns.id())
+        .filter(
+            status ->
+                worksOnThem
+                    && status.state() == StepStatus.State.OPEN
+                    && status.byAgency().isEmpty());
+  }
+}

@@ -1,0 +1,156 @@
+package org.candour.engine.tasks;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Optional;
+import org.candour.domain.pathway.ReviewType;
+
+/**
+ * Something that one owner has to do in a case.
+ *
+ * <p>A task does not change as time passes, so that it can be stored. Ask {@link #isCurrent}
+ * whether to show it now. It holds no personal text.
+ *
+ * @param review empty for a task of the case itself
+ * @param step the id of its step or, for a kind that is not a step, of its document or section
+ * @param name an instruction that says what it is for
+ */
+public record Task(
+    String review, String step, Kind kind, TaskOwner owner, String name, Timing timing, Rank rank) {
+
+  private static final Duration SOON = Duration.ofDays(7);
+
+  /** What a task involves, which decides the page where it is done. */
+  public enum Kind {
+    /** Any other duty. */
+    DO,
+    REQUEST_RETURNS,
+    /** Reminding agencies of a return that is overdue, or of a duty that has no due date. */
+    CHASE,
+    RETURN,
+    /** A duty of each agency that is not a return, such as briefing its staff. */
+    REPLY,
+    /** Booking a meeting while the work for it is still being done. */
+    BOOK_AHEAD,
+    BOOK,
+    DECIDE_AT_MEETING,
+    /** An endorsement, or a decision by one person. */
+    APPROVE,
+    PREPARE_REPORT,
+    /** Checking an entry that broke a rule, or that a correction has undermined. */
+    RECHECK,
+    SIGN_OFF_REPORT,
+    CHANGE_REPORT,
+    WRITE_SECTION,
+    /** Confirming, changing or releasing a publication. */
+    RELEASE,
+    COMMENT,
+    ANSWER_COMMENTS;
+
+    /** Whether it is work on a step of the pathway, rather than on a document or an entry. */
+    public boolean isStep() {
+      return switch (this) {
+        case RECHECK,
+            SIGN_OFF_REPORT,
+            CHANGE_REPORT,
+            WRITE_SECTION,
+            RELEASE,
+            COMMENT,
+            ANSWER_COMMENTS ->
+            false;
+        default -> true;
+      };
+    }
+
+    /**
+     * Whether it is an agency's own answer, which the business unit and the scrutineer never owe.
+     */
+    public boolean isForAgency() {
+      return this == RETURN || this == REPLY;
+    }
+  }
+
+  /**
+   * When a task can be done, and when it must be.
+   *
+   * @param since the day on which it arose
+   * @param from the first instant at which it can be done; empty if that is at once
+   */
+  public record Timing(LocalDate since, Optional<Instant> from, Optional<Due> due) {}
+
+  /**
+   * A due date.
+   *
+   * @param before the first instant that counts as late
+   * @param target whether it is only a target, which is never overdue
+   * @param rule the id of the rule that sets it; empty if none does
+   */
+  public record Due(Instant before, boolean target, String rule) {}
+
+  /**
+   * A task's place among those of its case.
+   *
+   * @param queued whether it waits behind another of its owner's tasks, and so is shown only in the
+   *     case
+   * @param followers how many tasks are queued behind it
+   */
+  public record Rank(int position, boolean queued, int followers) {
+    public static final Rank FIRST = new Rank(0, false, 0);
+  }
+
+  /**
+   * Orders the tasks of one case: those that are overdue, then those due this week, then by rank.
+   */
+  public static Comparator<Task> mostUrgent(Instant now) {
+    return Comparator.comparing((Task task) -> !task.isOverdue(now))
+        .thenComparing(
+            task ->
+                task.dueBefore()
+                    .filter(due -> due.isAfter(now) && due.isBefore(now.plus(SOON)))
+                    .orElse(Instant.MAX))
+        .thenComparingInt(task -> task.rank().position());
+  }
+
+  /** Returns the key that identifies it within its case. Queued emails store it. */
+  public String code() {
+    return review + "/" + step + "/" + owner.code();
+  }
+
+  public Optional<Instant> dueBefore() {
+    return timing.due().map(Due::before);
+  }
+
+  public boolean isTarget() {
+    return timing.due().filter(Due::target).isPresent();
+  }
+
+  public boolean isOverdue(Instant now) {
+    return !isTarget() && dueBefore().filter(due -> !now.isBefore(due)).isPresent();
+  }
+
+  /** Whether the time to do it is still to come. */
+  public boolean isAhead(Instant now) {
+    return timing.from().filter(now::isBefore).isPresent();
+  }
+
+  /** Whether its owner should do it now. A request for comments lapses at its due date. */
+  public boolean isCurrent(Instant now) {
+    return !rank.queued() && !isAhead(now) && !(kind == Kind.COMMENT && isOverdue(now));
+  }
+
+  /** Whether it belongs on a review's page: it is that review's, or the case's own. */
+  public boolean concerns(String reviewId) {
+    return review.equals(reviewId) || review.equals(ReviewType.OF_CASE);
+  }
+
+  Task ranked(Rank other) {
+    return new Task(review, step, kind, owner, name, timing, other);
+  }
+
+  Task notBefore(Optional<Instant> from) {
+    return new Task(
+        review, step, kind, owner, name, new Timing(timing.since(), from, timing.due()), rank);
+  }
+}

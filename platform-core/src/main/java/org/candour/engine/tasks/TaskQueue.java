@@ -1,0 +1,95 @@
+package org.candour.engine.tasks;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.pathway.Owner;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
+
+/**
+ * Orders the tasks of one review, and queues the duties that have no due date.
+ *
+ * <p>A decision can open a dozen such duties at once. Their owner is given one at a time from each
+ * {@link Strand}, so that a slow one does not hide unrelated work. The rest can still be done from
+ * the case.
+ *
+ * @param unitPosts the ids of the business unit's posts
+ */
+record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitPosts) {
+
+  /** A line of work. */
+  private enum Strand {
+    STAGES,
+    /** Contact with the family and practitioners. */
+    PEOPLE,
+    OTHER
+  }
+
+  private record Line(String owner, Strand strand) {}
+
+  List<Task> arrange(List<Task> tasks) {
+    List<Task> sorted = tasks.stream().sorted(order()).toList();
+    Map<Line, List<Task>> lines =
+        sorted.stream().filter(TaskQueue::canWait).collect(Collectors.groupingBy(this::line));
+    return sorted.stream()
+        .map(task -> canWait(task) ? inLine(task, lines.getOrDefault(line(task), List.of())) : task)
+        .toList();
+  }
+
+  private static Task inLine(Task task, List<Task> line) {
+    boolean first = line.indexOf(task) == 0;
+    return task.ranked(new Task.Rank(0, !first, first ? line.size() - 1 : 0));
+  }
+
+  private static boolean canWait(Task task) {
+    return task.dueBefore().isEmpty()
+        && task.timing().from().isEmpty()
+        && Set.of(Task.Kind.DO, Task.Kind.CHASE, Task.Kind.REQUEST_RETURNS).contains(task.kind());
+  }
+
+  /** Agencies need all the time they can get, and diaries fill up, so those tasks come first. */
+  private Comparator<Task> order() {
+    return Comparator.comparing(
+            (Task task) ->
+                !(task.kind() == Task.Kind.REQUEST_RETURNS && progress.outcome().isEmpty()))
+        .thenComparing(
+            task ->
+                !((task.kind() == Task.Kind.BOOK || task.kind() == Task.Kind.BOOK_AHEAD)
+                    && task.dueBefore().isPresent()))
+        .thenComparingInt(task -> progress.stageIndex(task.step()))
+        .thenComparing(task -> task.dueBefore().orElse(Instant.MAX))
+        .thenComparing(this::strand)
+        .thenComparingLong(task -> strand(task) == Strand.OTHER ? openedBy(task) : 0);
+  }
+
+  /** Returns the sequence number of the entry that opened the task's step. */
+  private long openedBy(Task task) {
+    return review.type().step(task.step()).stream()
+        .flatMap(step -> step.guard().prerequisites())
+        .flatMap(after -> review.step(after.step()).flatMap(StepStatus::sequence).stream())
+        .max(Comparator.naturalOrder())
+        .orElse(0L);
+  }
+
+  private Line line(Task task) {
+    boolean onlyPost =
+        unitPosts.size() == 1
+            && task.owner()
+                .code()
+                .equals(new Owner.HolderOf(unitPosts.iterator().next(), "").code());
+    return new Line(onlyPost ? TaskOwner.BUSINESS_UNIT.code() : task.owner().code(), strand(task));
+  }
+
+  private Strand strand(Task task) {
+    StepStatus status = review.step(task.step()).orElseThrow();
+    if (status.step().items().concernsContacts()) {
+      return Strand.PEOPLE;
+    }
+    return progress.isInStage(status) ? Strand.STAGES : Strand.OTHER;
+  }
+}

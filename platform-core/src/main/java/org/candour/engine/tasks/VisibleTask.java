@@ -1,0 +1,93 @@
+package org.candour.engine.tasks;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.Authority;
+
+/**
+ * A task as one reader meets it.
+ *
+ * @param own whether it is theirs to do
+ */
+public record VisibleTask(Task task, boolean own) {
+
+  /**
+   * Returns the reader's own tasks, and other people's in the reviews that they read in full.
+   *
+   * @param whole the unfiltered assessment, so that their own tasks are those on their home page
+   */
+  public static List<VisibleTask> in(
+      CaseFile caseFile, Assessment whole, VisibleCase visible, PersonId reader) {
+    if (!visible.toDeclare().isEmpty()) {
+      return List.of();
+    }
+    CaseTasks tasks = new CaseTasks(caseFile, whole);
+    List<Task> all = tasks.all();
+    // A task that follows a hidden step would reveal its outcome.
+    List<Task> known =
+        visible.hiddenSteps().isEmpty() ? all : new CaseTasks(caseFile, visible.assessment()).all();
+    boolean manages =
+        Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments())
+            .isBusinessUnit(reader);
+    Stream<VisibleTask> own =
+        all.stream()
+            .filter(task -> tasks.isFor(task, reader))
+            .map(task -> new VisibleTask(task, true));
+    Stream<VisibleTask> others =
+        known.stream()
+            .filter(
+                task ->
+                    !visible.limited().contains(task.review())
+                        && (manages || isCommonKnowledge(task)))
+            .filter(task -> !tasks.isFor(task, reader))
+            .map(task -> new VisibleTask(task, false));
+    return Stream.concat(own, others)
+        .filter(
+            shown ->
+                !shown.task().kind().isStep()
+                    || visible
+                        .assessment()
+                        .review(shown.task().review())
+                        .flatMap(review -> review.step(shown.task().step()))
+                        .isPresent())
+        .toList();
+  }
+
+  /** Who has yet to comment on a draft or check a publication is only for the business unit. */
+  private static boolean isCommonKnowledge(Task task) {
+    return task.kind().isStep()
+        || task.kind() == Task.Kind.SIGN_OFF_REPORT
+        || task.kind() == Task.Kind.CHANGE_REPORT;
+  }
+
+  /**
+   * Returns what a review is waiting for: the reader's most urgent task, or else another person's,
+   * or else the first whose time is still to come.
+   */
+  public static Optional<VisibleTask> next(List<VisibleTask> tasks, Instant now) {
+    Comparator<VisibleTask> ownFirst =
+        Comparator.comparing((VisibleTask shown) -> !shown.own())
+            .thenComparing(VisibleTask::task, Task.mostUrgent(now));
+    return tasks.stream()
+        .filter(shown -> shown.task().isCurrent(now))
+        .min(ownFirst)
+        .or(
+            () ->
+                tasks.stream()
+                    .filter(shown -> shown.task().isAhead(now))
+                    .min(
+                        Comparator.comparing(shown -> shown.task().timing().from().orElseThrow())));
+  }
+
+  /** Whether the reader should do it now. */
+  public boolean isToDo(Instant now) {
+    return own && task.isCurrent(now);
+  }
+}

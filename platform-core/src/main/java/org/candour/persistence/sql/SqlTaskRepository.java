@@ -1,0 +1,280 @@
+package org.candour.persistence.sql;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.progress.OpenTaskItem;
+import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.tasks.Task;
+import org.candour.persistence.jpa.SqlTimestamps;
+
+/**
+ * The JDBC repository for tasks. A user's list reads one index range for each of their owner codes,
+ * up to a limit, so its cost does not grow with the number of cases.
+ */
+public record SqlTaskRepository(Sql sql) implements TaskRepository {
+
+  private static final String OF_OWNER =
+      " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
+  private static final String BY_CASE = "r.subject, r.priority";
+  private static final String BY_DATE = "r.due_at is null, r.due_at, " + BY_CASE;
+
+  /** A part of a WHERE clause, with its parameters. */
+  private record Condition(String text, List<Object> values) {
+
+    /** Matches what {@link Task#isCurrent} accepts. */
+    static Condition current(Instant now) {
+      Object moment = SqlTimestamps.forComparison(now);
+      return new Condition(
+          "not r.queued and (r.available_from is null or r.available_from <= ?)"
+              + " and (r.purpose <> 'comment' or r.due_at > ?)",
+          List.of(moment, moment));
+    }
+
+    Condition and(String more, Object... parameters) {
+      return new Condition(
+          text + " and " + more, Stream.concat(values.stream(), Stream.of(parameters)).toList());
+    }
+
+    /** Returns the text, starting with "and", limited to the cases that the scope can open. */
+    String in(PartnershipId partnership, AccessScope scope, List<Object> parameters) {
+      parameters.addAll(values);
+      return " and " + text + new CaseAccessSql(partnership, scope).and("r.subject", parameters);
+    }
+
+    /** Those who see every case never answer for the agency that employs them. */
+    Condition ownedBy(AccessScope scope) {
+      return scope.everyCase() ? and("r.kind <> 'return' and r.purpose <> 'reply'") : this;
+    }
+  }
+
+  @Override
+  public void replace(PartnershipId partnership, String caseId, List<Task> tasks) {
+    List<Task> stored =
+        sql.query(
+            "select * from open_task where partnership = ? and subject = ?",
+            TaskColumns::task,
+            List.of(partnership.value(), caseId));
+    Set<String> wanted = tasks.stream().map(Task::code).collect(Collectors.toSet());
+    List<Task> gone = stored.stream().filter(task -> !wanted.contains(task.code())).toList();
+    if (!gone.isEmpty()) {
+      List<Object> values = new ArrayList<>(List.of(partnership.value(), caseId));
+      gone.forEach(task -> values.addAll(List.of(task.review(), task.step(), task.owner().code())));
+      sql.update(
+          "delete from open_task where partnership = ? and subject = ? and "
+              + gone.stream()
+                  .map(task -> "(review = ? and step = ? and owes = ?)")
+                  .collect(Collectors.joining(" or ", "(", ")")),
+          values.toArray());
+    }
+    ProgressColumns.upsert(
+        sql,
+        "open_task (partnership, subject, review, step, owes, ",
+        TaskColumns.NAMES,
+        tasks.stream()
+            .filter(task -> !stored.contains(task))
+            .map(task -> TaskColumns.values(partnership, caseId, task))
+            .toList());
+  }
+
+  @Override
+  public void markCurrent(PartnershipId partnership, String caseId) {
+    sql.update(
+        "update review_case set tasks_tag = tag where partnership = ? and id = ?",
+        partnership.value(),
+        caseId);
+  }
+
+  @Override
+  public Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds) {
+    if (caseIds.isEmpty()) {
+      return Map.of();
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(caseIds);
+    return sql
+        .query(
+            "select * from open_task where partnership = ? and subject in ("
+                + Sql.placeholders(caseIds)
+                + ")",
+            row -> Map.entry(row.getString("subject"), TaskColumns.task(row)),
+            values)
+        .stream()
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+  }
+
+  @Override
+  public List<OpenTaskItem> dated(
+      PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, int maximum) {
+    return own(partnership, scope, due(dates, now), "r.due_at, r.subject", maximum);
+  }
+
+  @Override
+  public long countDated(
+      PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, long maximum) {
+    if (scope.responsibleParty().isEmpty()) {
+      return 0;
+    }
+    List<Object> values = new ArrayList<>();
+    return count(
+        ofAnyOwner(partnership, scope, due(dates, now).ownedBy(scope), values), maximum, values);
+  }
+
+  private static Condition due(DueFilter dates, Instant now) {
+    Condition condition = Condition.current(now).and("r.due_at is not null");
+    if (dates.from().isPresent()) {
+      condition = condition.and("r.due_at >= ?", SqlTimestamps.forComparison(dates.from().get()));
+    }
+    if (dates.before().isPresent()) {
+      condition = condition.and("r.due_at < ?", SqlTimestamps.forComparison(dates.before().get()));
+    }
+    return dates.not().equals(Optional.of(DueRow.AIM)) ? condition.and("not r.target") : condition;
+  }
+
+  @Override
+  public List<OpenTaskItem> undated(
+      PartnershipId partnership, AccessScope scope, boolean own, Instant now, int maximum) {
+    Condition undated = Condition.current(now).and("r.due_at is null");
+    if (own || !scope.everyCase()) {
+      return own(partnership, scope, undated, "r.subject", maximum);
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String rows =
+        "select r.* from open_task r where r.partnership = ?"
+            + undated.in(partnership, scope, values)
+            + " order by r.subject limit ?";
+    values.add(maximum);
+    return withCases(rows, BY_CASE, maximum, values);
+  }
+
+  @Override
+  public List<OpenTaskItem> ofKinds(
+      PartnershipId partnership,
+      AccessScope scope,
+      List<Task.Kind> kinds,
+      Instant now,
+      int maximum) {
+    Object[] codes = kinds.stream().map(ProgressColumns::code).toArray();
+    return own(
+        partnership,
+        scope,
+        Condition.current(now)
+            .and("r.purpose in (" + Sql.placeholders(Arrays.asList(codes)) + ")", codes),
+        "r.due_at, r.subject",
+        maximum);
+  }
+
+  @Override
+  public List<OpenTaskItem> atStep(
+      PartnershipId partnership, AccessScope scope, String reviewType, String step, int maximum) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), step, reviewType));
+    String rows =
+        "select r.* from open_task r left join review_progress p"
+            + " on p.partnership = r.partnership and p.subject = r.subject and p.review = r.review"
+            + " where r.partnership = ? and r.step = ? and coalesce(p.review_type, '') = ?"
+            + new CaseAccessSql(partnership, scope).and("r.subject", values)
+            + " order by r.subject limit ?";
+    values.add(maximum);
+    return withCases(rows, BY_CASE, maximum, values);
+  }
+
+  @Override
+  public long countOverdueReturns(
+      PartnershipId partnership, AccessScope scope, Instant now, long maximum) {
+    List<Object> values =
+        new ArrayList<>(List.of(partnership.value(), SqlTimestamps.forComparison(now)));
+    return count(
+        " from open_task r force index (open_task_kind) where r.partnership = ?"
+            + " and r.kind = 'return' and r.due_at <= ? and not r.target"
+            + SqlProgressRepository.readable(partnership, scope, values),
+        maximum,
+        values);
+  }
+
+  private long count(String from, long maximum, List<Object> values) {
+    values.add(maximum);
+    return sql.query(
+            "select count(*) from (select 1" + from + " limit ?) m", row -> row.getLong(1), values)
+        .get(0);
+  }
+
+  /**
+   * Returns the first tasks of the user's owner codes. If there are many, each owner's index range
+   * is queried separately, because an IN list would be sorted in full.
+   *
+   * @param indexOrder the order within a range. It must omit a column that the condition fixes, or
+   *     MySQL sorts the range
+   */
+  private List<OpenTaskItem> own(
+      PartnershipId partnership,
+      AccessScope scope,
+      Condition condition,
+      String indexOrder,
+      int maximum) {
+    if (scope.responsibleParty().isEmpty()) {
+      return List.of();
+    }
+    Condition owned = condition.ownedBy(scope);
+    List<Object> values = new ArrayList<>();
+    String any = "select r.*" + ofAnyOwner(partnership, scope, owned, values) + " limit ?";
+    values.add(maximum);
+    List<OpenTaskItem> few = withCases(any, BY_DATE, maximum, values);
+    if (few.size() < maximum) {
+      return few;
+    }
+    values = new ArrayList<>();
+    List<String> ranges = new ArrayList<>();
+    for (String owner : new TreeSet<>(scope.responsibleParty())) {
+      values.addAll(List.of(partnership.value(), owner));
+      ranges.add(
+          "(select r.*"
+              + OF_OWNER
+              + " = ?"
+              + owned.in(partnership, scope, values)
+              + " order by "
+              + indexOrder
+              + " limit ?)");
+      values.add(maximum);
+    }
+    return withCases(String.join(" union all ", ranges), BY_DATE, maximum, values);
+  }
+
+  private static String ofAnyOwner(
+      PartnershipId partnership, AccessScope scope, Condition condition, List<Object> values) {
+    values.add(partnership.value());
+    values.addAll(new TreeSet<>(scope.responsibleParty()));
+    return OF_OWNER
+        + " in ("
+        + Sql.placeholders(scope.responsibleParty())
+        + ")"
+        + condition.in(partnership, scope, values);
+  }
+
+  private List<OpenTaskItem> withCases(
+      String rows, String order, int maximum, List<Object> values) {
+    values.add(maximum);
+    return sql.query(
+        "select r.*, c.reference, c.about from ("
+            + rows
+            + ") r"
+            + SqlProgressRepository.CASE_OF_ROW
+            + " order by "
+            + order
+            + " limit ?",
+        TaskColumns::item,
+        values);
+  }
+}

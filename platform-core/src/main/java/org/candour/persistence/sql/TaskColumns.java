@@ -1,0 +1,112 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import org.candour.application.common.store.progress.OpenTaskItem;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
+import org.candour.persistence.jpa.SqlTimestamps;
+import org.jspecify.annotations.Nullable;
+
+/** Maps the rows of {@code open_task} to and from their columns. */
+final class TaskColumns {
+
+  /** The columns after the key. */
+  static final List<String> NAMES =
+      List.of(
+          "kind",
+          "purpose",
+          "owner_name",
+          "name",
+          "waiting_since",
+          "available_from",
+          "due_at",
+          "target",
+          "rule",
+          "priority",
+          "queued",
+          "followers");
+
+  /** The width of the text columns, in characters. */
+  private static final int MAX_TEXT = 200;
+
+  private TaskColumns() {}
+
+  static List<@Nullable Object> values(PartnershipId partnership, String caseId, Task task) {
+    return Arrays.<@Nullable Object>asList(
+        partnership.value(),
+        caseId,
+        task.review(),
+        task.step(),
+        task.owner().code(),
+        broadKind(task.kind()),
+        ProgressColumns.code(task.kind()),
+        fit(task.owner().name()),
+        fit(task.name()),
+        task.timing().since(),
+        task.timing().from().map(SqlTimestamps::forStorage).orElse(null),
+        task.dueBefore().map(SqlTimestamps::forStorage).orElse(null),
+        task.isTarget(),
+        task.timing().due().map(Task.Due::rule).orElse(""),
+        task.rank().position(),
+        task.rank().queued(),
+        task.rank().followers());
+  }
+
+  private static String fit(String text) {
+    return text.codePointCount(0, text.length()) <= MAX_TEXT
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "…";
+  }
+
+  /** An earlier release can read only these four values. */
+  private static String broadKind(Task.Kind kind) {
+    return switch (kind) {
+      case RETURN -> "return";
+      case APPROVE -> "approval";
+      case BOOK, DECIDE_AT_MEETING -> "meeting";
+      default -> "other";
+    };
+  }
+
+  private static Task.Kind kind(ResultSet row) throws SQLException {
+    String purpose = row.getString("purpose");
+    if (!purpose.isEmpty()) {
+      return ProgressColumns.constant(Task.Kind.class, purpose);
+    }
+    return switch (row.getString("kind")) {
+      case "return" -> Task.Kind.RETURN;
+      case "approval" -> Task.Kind.APPROVE;
+      case "meeting" -> Task.Kind.DECIDE_AT_MEETING;
+      default -> Task.Kind.DO;
+    };
+  }
+
+  static OpenTaskItem item(ResultSet row) throws SQLException {
+    return new OpenTaskItem(
+        row.getString("subject"),
+        row.getString("reference"),
+        SqlCaseRepository.parseSubject(row.getString("about")),
+        task(row));
+  }
+
+  static Task task(ResultSet row) throws SQLException {
+    boolean target = row.getBoolean("target");
+    String rule = row.getString("rule");
+    return new Task(
+        row.getString("review"),
+        row.getString("step"),
+        kind(row),
+        new TaskOwner(row.getString("owes"), row.getString("owner_name")),
+        row.getString("name"),
+        new Task.Timing(
+            row.getObject("waiting_since", LocalDate.class),
+            SqlTimestamps.read(row, "available_from"),
+            SqlTimestamps.read(row, "due_at").map(before -> new Task.Due(before, target, rule))),
+        new Task.Rank(row.getInt("priority"), row.getBoolean("queued"), row.getInt("followers")));
+  }
+}

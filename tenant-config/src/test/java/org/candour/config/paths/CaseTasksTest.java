@@ -1,0 +1,238 @@
+package org.candour.config.paths;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The tasks of a case")
+class CaseTasksTest {
+  private static final String FRAMEWORK =
+      """
+      partnership: northshire
+      name: Northshire
+      version: 1
+      in force from: 2026-01-01
+      changes: First version.
+      documents: { Handbook: Northshire Handbook }
+      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      tags: { business-unit: the business unit, partner: the partners }
+      agencies:
+        council: { name: Northshire Council, is: partner }
+        force: { name: Northshire Constabulary, is: partner }
+      posts:
+        manager: { name: Manager, agency: council, is: business-unit }
+        director: { name: Director, agency: council }
+      bodies:
+        panel:
+          name: Panel
+          rule: NS-G-01
+          seats:
+            police: { name: Police, agency: force }
+          chair: not set
+          quorum: not set
+          decides by: not set
+      reviews:
+        appraisal:
+          name: Appraisal
+          concept: rapid review
+          rule: NS-G-01
+          says: Cases are appraised.
+          cites: Handbook
+          level: refuse
+          referral: { rule: NS-G-01 }
+          stages: [Returns, Decision, Review, Publication]
+          steps:
+            request: { duty: Returns requested, task: Request returns, stage: Returns, requests: returns, needed until: decide, who: manager, rule: NS-G-01 }
+            returns:
+              duty: Returns sent
+              task: Send your return
+              stage: Returns
+              after: [request]
+              needed until: decide
+              who: each involved agency
+              rule: NS-G-01
+              answers: { return: Return, nil: Nil return }
+              within: 5 working days
+              of: referral
+            collate: { duty: Returns collated, task: Collate the returns, stage: Returns, after: [request], needed until: decide, who: manager, rule: NS-G-01 }
+            decide:
+              decision: Decision on a review
+              task: Record the decision
+              stage: Decision
+              after: [request]
+              who: panel
+              rule: NS-G-01
+              within: 8 weeks
+              target: 6 weeks
+              of: referral
+              options: { review: A review, none: No review }
+              if they disagree: not set
+            commission: { duty: Reviewer found, task: Commission a reviewer, stage: Review, phase: "Review, commissioning", after: [decide], who: partner, rule: NS-G-01 }
+            terms: { duty: Terms agreed, task: Agree the terms, stage: Review, after: [decide], who: panel, rule: NS-G-01 }
+            foreword: { duty: Foreword written, task: Write the foreword, stage: Review, after: [decide], who: director, rule: NS-G-01 }
+            board: { duty: Board told, task: Update the Board, after: [decide], who: manager, rule: NS-G-01 }
+            inspectorate: { duty: Inspectorate told, task: Tell your inspectorate, after: [decide], who: each involved agency, rule: NS-G-01 }
+            publish: { duty: Published, task: Publish, stage: Publication, phase: "Review, publication", after: [commission], who: manager, rule: NS-G-01 }
+      """;
+
+  private final CaseDriver c = referred();
+
+  /** Referred on Monday 2 March 2026. */
+  private static CaseDriver referred() {
+    FrameworkReadResult result =
+        new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
+    assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
+    return CaseDriver.of(result.framework().orElseThrow())
+        .post("manager", "director")
+        .seat("member", "force", "panel", "police")
+        .by("manager")
+        .refers("appraisal", "council", Map.of(), Map.of());
+  }
+
+  private List<Task> tasks(String person) {
+    CaseTasks tasks = new CaseTasks(c.caseFile(), c.assessment());
+    return tasks.all().stream()
+        .filter(task -> task.isCurrent(c.now()) && tasks.isFor(task, new PersonId(person)))
+        .sorted(Task.mostUrgent(c.now()))
+        .toList();
+  }
+
+  private List<String> names(String person) {
+    return tasks(person).stream().map(Task::name).toList();
+  }
+
+  private void request() {
+    c.does(c.agencies("council", "force"), c.done("request"));
+  }
+
+  private void book(String day) {
+    c.does(
+        new ProgressEvent.SittingPlanned(
+            CaseDriver.REVIEW,
+            "decide",
+            "panel",
+            "m1",
+            "i1",
+            new OnDate(LocalDate.parse(day)),
+            Map.of()));
+  }
+
+  private void remind(String step) {
+    c.does(
+        new AgencyEvent.AgenciesAsked(
+            CaseDriver.REVIEW, step, Set.of("council", "force"), Optional.empty(), true, Map.of()));
+  }
+
+  private void decide() {
+    request();
+    c.by("manager")
+        .reporting("2026-03-02")
+        .does(
+            c.decides(
+                "panel", c.meeting("panel", "decide", "member"), "decide", "review", Map.of()));
+    c.by("manager");
+  }
+
+  @Test
+  void a_return_is_no_task_until_it_is_requested_and_is_never_the_business_units() {
+    assertThat(names("manager"))
+        .containsExactly("Request returns", "Book the meeting for the decision");
+    assertThat(names("member")).isEmpty();
+
+    request();
+
+    assertThat(names("member")).containsExactly("Send your return");
+    assertThat(names("director")).containsExactly("Send your return");
+    assertThat(names("manager")).containsExactly("Book the meeting for the decision");
+  }
+
+  @Test
+  void a_task_with_a_target_and_a_deadline_is_due_at_the_deadline() {
+    assertThat(tasks("manager").get(1).dueBefore())
+        .contains(LondonTime.endOf(LocalDate.parse("2026-04-27")));
+  }
+
+  @Test
+  void work_on_the_returns_starts_with_the_first_to_arrive() {
+    request();
+    c.by("member").does(c.returned("returns", "force", "nil"));
+
+    assertThat(names("manager")).contains("Collate the returns");
+    assertThat(names("member")).isEmpty();
+  }
+
+  @Test
+  void a_groups_decision_is_recorded_by_the_business_unit_from_the_day_of_its_meeting() {
+    request();
+    book("2026-03-04");
+    assertThat(names("manager")).isEmpty();
+
+    c.on("2026-03-04");
+
+    assertThat(names("manager")).containsExactly("Record the decision");
+    assertThat(names("member")).containsExactly("Send your return");
+  }
+
+  @Test
+  void an_overdue_return_is_chased_and_chased_again_if_that_has_no_effect() {
+    request();
+    c.on("2026-03-10");
+    assertThat(names("manager")).startsWith("Chase the overdue returns");
+
+    remind("returns");
+    c.on("2026-03-12");
+    assertThat(tasks("manager")).noneMatch(task -> task.kind() == Task.Kind.CHASE);
+
+    c.on("2026-03-13").by("member").does(c.returned("returns", "force", "nil"));
+    assertThat(names("manager")).startsWith("Chase Northshire Council");
+  }
+
+  @Test
+  void undated_work_is_given_one_task_at_a_time_and_a_groups_goes_to_the_business_unit() {
+    decide();
+
+    assertThat(tasks("manager"))
+        .extracting(task -> task.name() + " +" + task.rank().followers())
+        .containsExactly("Commission a reviewer +1", "Update the Board +1");
+    assertThat(names("director")).containsExactly("Write the foreword");
+    assertThat(names("member")).isEmpty();
+  }
+
+  @Test
+  void an_undated_side_duty_reaches_an_agency_once_the_business_unit_asks() {
+    decide();
+    c.does(c.done("board"));
+    assertThat(names("manager")).contains("Ask agencies to confirm: Inspectorate told");
+
+    remind("inspectorate");
+
+    assertThat(names("manager")).containsExactly("Commission a reviewer");
+    assertThat(names("member")).containsExactly("Tell your inspectorate");
+  }
+
+  @Test
+  void a_review_is_at_the_furthest_phase_that_it_has_reached() {
+    decide();
+    c.does(c.done("commission")).does(c.done("publish"));
+
+    assertThat(ReviewProgress.of(c.review(), c.now()).phase()).contains("Review, publication");
+  }
+}

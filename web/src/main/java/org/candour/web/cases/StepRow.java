@@ -1,0 +1,97 @@
+package org.candour.web.cases;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.Badge;
+
+/**
+ * One step in the list of a case's tasks and dates.
+ *
+ * @param href where the reader does it; empty if they cannot
+ * @param due its due date; empty if it has none
+ * @param deadlines how its dates were calculated
+ * @param waitsFor why it cannot start yet
+ */
+public record StepRow(
+    String name,
+    String href,
+    String owner,
+    String due,
+    Badge badge,
+    List<StepActions.Action> actions,
+    List<DeadlineView> deadlines,
+    List<String> waitsFor) {
+
+  static StepRow of(CaseView view, ReviewStatus review, StepStatus status) {
+    Instant now = view.assessment().about();
+    List<StepDeadline> open =
+        status.due().stream()
+            .filter(StepDeadline::isOpen)
+            .sorted(
+                Comparator.comparing((StepDeadline due) -> due.dueBefore().isEmpty())
+                    .thenComparing(StepDeadline::target)
+                    .thenComparing(StepDeadline.SOONEST))
+            .toList();
+    Optional<StepDeadline> first =
+        open.stream().findFirst().filter(due -> due.dueBefore().isPresent());
+    StepActions actions = new StepActions(view, review, status);
+    return new StepRow(
+        status.state() == StepStatus.State.WITH_LADDER
+            ? "Settle the disagreement: " + status.step().name()
+            : status.step().taskName(),
+        actions.url().orElse(""),
+        owner(view, status, open),
+        first.map(DeadlineView::day).orElse(""),
+        badge(status, first, now),
+        actions.others(),
+        DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
+        status.waitsFor().stream().map(Reason::message).toList());
+  }
+
+  private static String owner(CaseView view, StepStatus status, List<StepDeadline> open) {
+    List<String> parties =
+        open.stream()
+            .map(due -> DeadlineView.responsibleParty(due, due.responsiblePartyName()))
+            .distinct()
+            .toList();
+    return Sentence.capitalise(
+        parties.isEmpty()
+            ? status.takenBy(view.assessment().facts()).orElse(status.step().owner()).name()
+            : Sentence.and(parties));
+  }
+
+  private static Badge badge(StepStatus status, Optional<StepDeadline> deadline, Instant now) {
+    if (status.isDone()) {
+      return new Badge(Badge.Look.DONE, "Completed");
+    }
+    if (status.state() == StepStatus.State.WAITS
+        && deadline.filter(due -> due.state() == StepDeadline.State.OVERDUE).isEmpty()) {
+      return new Badge(Badge.Look.REST, "Cannot start yet");
+    }
+    return deadline
+        .map(due -> Badge.of(due, now))
+        .or(
+            () ->
+                status
+                    .planned()
+                    .map(
+                        when ->
+                            new Badge(Badge.Look.TRACK, "For " + LondonTime.format(when.day()))))
+        .orElse(
+            new Badge(
+                Badge.Look.REST, status.byAgency().isEmpty() ? "Not started" : "In progress"));
+  }
+
+  boolean hasLinks() {
+    return !href.isEmpty() || !actions.isEmpty();
+  }
+}

@@ -1,0 +1,118 @@
+package org.candour.web.cases;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.Task;
+import org.candour.web.cases.returns.ReturnUrls;
+import org.candour.web.common.Urls;
+import org.candour.web.reviews.documents.DocumentUrls;
+import org.candour.web.reviews.reports.ReportSummary;
+
+/** Finds the page where a task is done. */
+public record TaskLinks(CaseView view) {
+
+  public String url(Task task) {
+    String base = CaseHeader.url(view.caller(), view.reference());
+    return switch (task.kind()) {
+      case RECHECK -> base + "/steps#again";
+      case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION ->
+          ReportSummary.url(base, task.review());
+      case RELEASE -> base + "/publication";
+      case COMMENT, ANSWER_COMMENTS ->
+          DocumentUrls.page(view.caller(), view.reference(), task.review(), task.step());
+      case CHASE ->
+          ReturnUrls.chase(view, task.review(), task.step(), agenciesToChase(status(task)));
+      case RETURN, REPLY -> form(task, task.review().equals(ReviewType.OF_CASE) ? "do" : "return");
+      case BOOK, BOOK_AHEAD -> form(task, "plan-meeting");
+      case DECIDE_AT_MEETING ->
+          meetingUrl(task.review(), status(task)).orElseGet(() -> form(task, "plan-meeting"));
+      case REQUEST_RETURNS ->
+          requestUrl(task.review(), status(task)).orElseGet(() -> form(task, "do"));
+      case DO, APPROVE ->
+          status(task).step().items().isFor(StepItems.ForEach.PROMISE)
+              ? base + "/contacts"
+              : form(task, act(status(task)));
+    };
+  }
+
+  private StepStatus status(Task task) {
+    return view.assessment()
+        .review(task.review())
+        .flatMap(review -> review.step(task.step()))
+        .orElseThrow();
+  }
+
+  private String form(Task task, String act) {
+    return form(task.review(), task.step(), act);
+  }
+
+  String form(String review, String step, String act) {
+    return CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review)
+        + Urls.of(step, act);
+  }
+
+  private static String act(StepStatus status) {
+    if (status.state() == StepStatus.State.WITH_LADDER || status.escalation().isPresent()) {
+      return "settle-disagreement";
+    }
+    if (status.step() instanceof Step.Obligation) {
+      return "do";
+    }
+    return status.step() instanceof Step.Decision ? "decide" : "endorse";
+  }
+
+  /** Returns the agencies that are overdue or, if none is, all that have yet to answer. */
+  private static String[] agenciesToChase(StepStatus status) {
+    String[] overdue =
+        status.due().stream()
+            .filter(due -> due.state() == StepDeadline.State.OVERDUE)
+            .flatMap(due -> due.agency().stream())
+            .distinct()
+            .toArray(String[]::new);
+    return overdue.length > 0
+        ? overdue
+        : status.agencies().stream()
+            .filter(agency -> !status.byAgency().containsKey(agency))
+            .toArray(String[]::new);
+  }
+
+  /** The business unit completes a step that requests returns by sending the request. */
+  Optional<String> requestUrl(String review, StepStatus status) {
+    Optional<String> returns =
+        status.step() instanceof Step.Obligation duty ? duty.requests() : Optional.empty();
+    boolean unasked =
+        status.step().owner() instanceof Owner.EachInvolvedAgency && status.agencies().isEmpty();
+    return (unasked ? Optional.of(status.step().id()) : returns)
+        .filter(step -> status.state() == StepStatus.State.OPEN && view.caller().canManageCases())
+        .map(step -> ReturnUrls.request(view, review, step));
+  }
+
+  /** Returns the page of the meeting at which a body has yet to take a step. */
+  Optional<String> meetingUrl(String review, StepStatus status) {
+    Optional<String> body =
+        status
+            .takenBy(view.assessment().facts())
+            .filter(Owner.OfBody.class::isInstance)
+            .map(owner -> ((Owner.OfBody) owner).body());
+    return view.meetings().stream()
+        .filter(
+            meeting -> meeting.review().equals(review) && meeting.step().equals(status.step().id()))
+        .filter(meeting -> !meeting.concluded() && body.equals(Optional.of(meeting.body())))
+        .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
+        .map(
+            meeting ->
+                Urls.of(
+                    "p",
+                    view.caller().user().partnership().value(),
+                    "meetings",
+                    meeting.body(),
+                    meeting.meeting()));
+  }
+}

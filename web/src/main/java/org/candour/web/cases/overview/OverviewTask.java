@@ -1,0 +1,81 @@
+package org.candour.web.cases.overview;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.Task;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.DueLabel;
+import org.candour.web.cases.TaskLinks;
+
+/**
+ * One of the reader's own tasks on the case overview.
+ *
+ * @param button the label of the button that starts it
+ * @param detail its due date as a sentence, with any group that it is for; may be empty
+ */
+public record OverviewTask(String name, String href, String button, String detail, DueLabel due) {
+
+  private static final int LONGEST_BUTTON = 32;
+
+  static OverviewTask of(Task task, CaseView view) {
+    Instant now = view.assessment().about();
+    LocalDate today = LondonTime.dayOf(now);
+    Optional<String> group =
+        view.assessment()
+            .review(task.review())
+            .flatMap(review -> review.step(task.step()))
+            .flatMap(step -> step.takenBy(view.assessment().facts()))
+            .filter(
+                party ->
+                    task.kind() != Task.Kind.PREPARE_REPORT
+                        && (party instanceof Owner.OfBody || party instanceof Owner.AgencyTagged))
+            .map(party -> "For " + party.displayText() + ".");
+    Optional<String> date =
+        task.dueBefore()
+            .map(LondonTime::lastDay)
+            .map(day -> introduction(task, day.isBefore(today)) + CaseDates.full(day, today) + ".");
+    return new OverviewTask(
+        task.name(),
+        new TaskLinks(view).url(task),
+        button(task),
+        Stream.concat(group.stream(), date.stream()).collect(Collectors.joining(" ")),
+        due(task, view));
+  }
+
+  static DueLabel due(Task task, CaseView view) {
+    Instant now = view.assessment().about();
+    Optional<String> lateBy =
+        view.assessment().open().stream()
+            .filter(
+                due -> due.step().equals(task.step()) && due.dueBefore().equals(task.dueBefore()))
+            .findFirst()
+            .flatMap(due -> due.late(now));
+    return task.dueBefore()
+        .map(before -> DueLabel.of(before, task.isTarget(), lateBy, now))
+        .orElse(new DueLabel("", ""));
+  }
+
+  private static String introduction(Task task, boolean passed) {
+    if (task.isTarget()) {
+      return passed ? "The target was " : "The target is ";
+    }
+    return passed ? "It was due on " : "It is due by ";
+  }
+
+  private static String button(Task task) {
+    if (task.kind() == Task.Kind.BOOK || task.kind() == Task.Kind.BOOK_AHEAD) {
+      return "Book a meeting";
+    }
+    return task.name().length() <= LONGEST_BUTTON ? task.name() : "Start this task";
+  }
+
+  public boolean isOverdue() {
+    return due.urgency().equals("late");
+  }
+}

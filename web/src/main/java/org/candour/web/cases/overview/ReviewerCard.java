@@ -1,0 +1,44 @@
+package org.candour.web.cases.overview;
+
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.commission.Costs;
+
+/**
+ * The review's reviewer.
+ *
+ * @param spent the cost so far against the budget; empty without a budget, and outside the business
+ *     unit
+ * @param percent that cost as a share of the budget, up to 100
+ */
+public record ReviewerCard(
+    String names, String href, String spent, int percent, boolean overBudget) {
+
+  static Optional<ReviewerCard> of(ReviewStatus review, CaseView view, String base) {
+    Commission commission = Commission.in(view.history(), review.review());
+    if (commission.reviewerNames().isEmpty()) {
+      return Optional.empty();
+    }
+    Costs costs = commission.costs();
+    Optional<Long> budget = costs.budget().filter(limit -> view.caller().canManageCases());
+    return Optional.of(
+        new ReviewerCard(
+            Sentence.and(commission.reviewerNames()),
+            base + "/reviewer",
+            budget
+                .map(
+                    limit ->
+                        new Value.Money(costs.total()).displayText()
+                            + " of "
+                            + new Value.Money(limit).displayText())
+                .orElse(""),
+            budget
+                .map(limit -> (int) Math.min(100, 100 * costs.total() / Math.max(1, limit)))
+                .orElse(0),
+            budget.isPresent() && costs.overspend() > 0));
+  }
+}
