@@ -65,7 +65,7 @@ class PagesIT extends BrowserTest {
     Locator cases = page.locator("tbody th a");
     if (cases.count() > 0) {
       String first = cases.first().getAttribute("href");
-      all.addAll(List.of(first, first + "/timeline", first + "/history", first + "/facts"));
+      all.addAll(List.of(first, first + "/history", first + "/facts"));
       all.addAll(List.of(first + "/manage", first + "/access", first + "/conflict"));
       all.addAll(List.of(first + "/steps", first + "/known", first + "/meetings"));
       page.navigate(first + "/steps");

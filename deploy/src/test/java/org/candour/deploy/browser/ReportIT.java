@@ -107,9 +107,7 @@ class ReportIT extends BrowserTest {
     page.navigate(url + "/reviews/review-1/steps/template-to-panel/do");
     user.assertShows("has been sent to the chair for sign-off");
     user.open("/work");
-    follow(
-        page,
-        "Sign off the rapid review report for case " + url.substring(url.lastIndexOf('/') + 1));
+    follow(page, "Sign off the rapid review report");
     user.assertShows("Read and sign off this report");
     assertAccessible(page);
     user.press("Sign off the report");

@@ -231,7 +231,7 @@ class AttacksIT extends AbstractHttpTestCase {
         List.of(
             decided.aCase(),
             decided.aCase() + "/history",
-            decided.aCase() + "/timeline",
+            decided.aCase() + "/steps",
             decided.aCase() + "/facts",
             decided.aCase() + "/reviews/open",
             decided.aCase() + "/history/2/correct",

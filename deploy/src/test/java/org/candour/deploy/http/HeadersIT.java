@@ -106,7 +106,7 @@ class HeadersIT extends AbstractHttpTestCase {
     RawHttpUser team = businessUnit();
     String aCase = refer(team, "A test.");
     for (String page :
-        List.of("/sign-in", "/p/mk-together/work", aCase, aCase + "/timeline", aCase + "/facts")) {
+        List.of("/sign-in", "/p/mk-together/work", aCase, aCase + "/steps", aCase + "/facts")) {
       String body = team.get(page).body();
       assertFalse(body.contains(" style=\""), page);
       assertFalse(body.matches("(?s).*<script(?![^>]* src=).*"), page);

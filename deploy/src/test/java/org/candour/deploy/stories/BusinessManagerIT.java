@@ -125,7 +125,9 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.waitsFor("was emailed to all recipients");
     grace.opens(aCase);
     job("Prepare a meeting");
-    grace.follows("Choose a date for the meeting");
+    grace.follows("All tasks and dates");
+    grace.page().locator(".app-tasks a[href$='/plan-meeting']").first().click();
+    grace.page().waitForURL("**/plan-meeting");
     if (grace.page().locator("#meeting-new").count() > 0) {
       grace.ticks("meeting", "new");
     }

@@ -59,7 +59,7 @@ class ChairIT extends AbstractUserStory {
   private static void oneMemberAgreesElsewhere(StoryUser david, String aCase) {
     david.opens(aCase);
     david.follows("All tasks");
-    david.follows("Settle the disagreement: with MK Together Safeguarding Partnership");
+    david.follows("Settle the disagreement");
     david.reads("Each member responds here");
     david.chooses("nfa");
     david.untracked().answersTheRest();

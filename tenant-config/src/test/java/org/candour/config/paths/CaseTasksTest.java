@@ -89,7 +89,7 @@ class CaseTasksTest {
             terms: { duty: Terms agreed, task: Agree the terms, stage: Review, after: [decide], who: panel, rule: NS-G-01 }
             foreword: { duty: Foreword written, task: Write the foreword, stage: Review, after: [decide], who: director, rule: NS-G-01 }
             board: { duty: Board told, task: Update the Board, after: [decide], who: manager, rule: NS-G-01 }
-            inspectorate: { duty: Inspectorate told, task: Tell your inspectorate, after: [decide], who: each involved agency, rule: NS-G-01 }
+            inspectorate: { duty: Inspectorate told, task: Tell your inspectorate, after: [decide], who: each involved agency, rule: NS-G-01, set by case: No deadline. }
             publish: { duty: Published, task: Publish, stage: Publication, phase: "Review, publication", after: [commission], who: manager, rule: NS-G-01 }
       """;
 

@@ -4,23 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.PaperView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
@@ -88,23 +81,21 @@ class CasePageFactoryTest {
   }
 
   @Test
-  void list_a_duty_about_children_only_in_a_childs_case() {
-    Map<Boolean, List<String>> pages =
-        CasePageFixture.all()
-            .filter(fixture -> fixture.framework.partnership().value().equals("dudley"))
-            .filter(
-                fixture ->
-                    Set.of("child-rapid-review", "safeguarding-adult-review")
-                        .contains(fixture.type.id()))
-            .collect(
-                Collectors.partitioningBy(
-                    fixture -> fixture.type.id().startsWith("child"),
-                    Collectors.mapping(
-                        fixture -> stepsPage(fixture.notKnowing("looked-after")),
-                        Collectors.toList())));
+  void list_a_duty_that_waits_for_a_fact_only_if_the_referral_asks_for_it() {
+    String duty = "Notify the Secretary of State and Ofsted";
 
-    assertTrue(pages.get(true).get(0).contains("Ofsted"));
-    assertFalse(pages.get(false).get(0).contains("Ofsted"));
+    assertTrue(
+        stepsPage(
+                CasePageFixture.withStep("kent", "collated")
+                    .notKnowing("looked-after")
+                    .notKnowing("died"))
+            .contains(duty));
+    assertFalse(
+        stepsPage(
+                CasePageFixture.withStep("dudley", "sar-decision")
+                    .notKnowing("looked-after")
+                    .notKnowing("died"))
+            .contains(duty));
   }
 
   @ParameterizedTest
@@ -300,67 +291,6 @@ class CasePageFactoryTest {
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
   }
 
-  private static CaseView meeting(CaseView view, Step.Decision step, Instant starts) {
-    Owner.OfBody body = (Owner.OfBody) step.owner();
-    return new CaseView(
-        view.caller(),
-        view.id(),
-        view.reference(),
-        view.title(),
-        view.framework(),
-        view.frameworks(),
-        view.assessment(),
-        view.history(),
-        List.of(
-            new CaseView.MeetingLink(
-                body.body(),
-                body.name(),
-                "m1",
-                "i1",
-                "review-1",
-                step.id(),
-                new AtInstant(starts),
-                Optional.empty(),
-                false)),
-        view.names(),
-        view.papers(),
-        view.family(),
-        view.restrictions(),
-        view.permissions(),
-        view.tag());
-  }
-
-  /** A case with a decision that needs a meeting, and the text that prompts for it. */
-  private record ToMeet(CasePageFixture scenes, Step.Decision step) {
-    String asked() {
-      return "Book a meeting: " + step.name().replace("'", "&#39;") + "<";
-    }
-  }
-
-  @Test
-  void say_what_is_next_once_the_meeting_is_set() {
-    ToMeet toMeet =
-        CasePageFixture.all()
-            .map(CasePageFixture::advance)
-            .flatMap(scenes -> scenes.decidedByBodies().stream().map(s -> new ToMeet(scenes, s)))
-            .filter(otherToMeet -> casePage(otherToMeet.scenes()).contains(otherToMeet.asked()))
-            .findFirst()
-            .orElseThrow();
-    CaseView view = toMeet.scenes().view();
-    String ahead =
-        casePage(
-            toMeet.scenes(),
-            meeting(view, toMeet.step(), CasePageFixture.NOW.plus(Duration.ofDays(3))));
-    assertFalse(ahead.contains(toMeet.asked()), ahead);
-    assertTrue(ahead.contains("Prepare for the meeting"), ahead);
-    assertTrue(ahead.contains(((Owner.OfBody) toMeet.step().owner()).body() + "/m1\""), ahead);
-    String held =
-        casePage(
-            toMeet.scenes(),
-            meeting(view, toMeet.step(), CasePageFixture.NOW.minus(Duration.ofDays(3))));
-    assertTrue(held.contains(toMeet.step().taskName().replace("'", "&#39;")), held);
-  }
-
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_the_access_log_to_those_who_oversee_it(CasePageFixture scenes) {
@@ -375,7 +305,9 @@ class CasePageFactoryTest {
     List<String> pages =
         CasePageFixture.all()
             .map(CasePageFactoryTest::casePage)
-            .filter(page -> page.contains("No agencies have been asked yet"))
+            .filter(
+                page ->
+                    page.contains("Your next task</p><h2 class=\"govuk-heading-m\">Request agency"))
             .toList();
     assertFalse(pages.isEmpty());
     pages.forEach(page -> assertTrue(page.contains("/reviews/review-1/agencies?step="), page));

@@ -125,7 +125,8 @@ class MailTest {
         List.of(
             "director: Action needed: Method of the review (case)",
             "director: Action needed: Notify the national panel (case)",
-            "manager: Action needed by 15 January: Ask the agencies (case)"),
+            "manager: Action needed by 15 January: Ask the agencies (case)",
+            "manager: Action needed by 4 February: Book the meeting: What happens next (case)"),
         lines(mails));
     assertThat(mails.toString()).contains(reference).doesNotContain("Alex");
     assertEquals(List.of(), sent(panel, minutes(30)), "once");
@@ -138,8 +139,8 @@ class MailTest {
     referred(panel, minutes(1));
     List<RenderedMail> mails = sent(panel, minutes(4));
     assertEquals(1, mails.size());
-    assertThat(mails.get(0).subject()).isEqualTo("Action needed by 15 January: you have 2 tasks");
-    assertThat(mails.get(0).bullets()).hasSize(2).doesNotHaveDuplicates();
+    assertThat(mails.get(0).subject()).isEqualTo("Action needed by 15 January: you have 4 tasks");
+    assertThat(mails.get(0).bullets()).hasSize(4).doesNotHaveDuplicates();
     assertThat(mails.get(0).link().path()).containsExactly("work");
   }
 
@@ -160,7 +161,10 @@ class MailTest {
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("director"), "An aunt."),
                 CommandOptions.now()));
-    assertEquals(List.of(), sent(panel, minutes(3)));
+    assertThat(lines(sent(panel, minutes(3))))
+        .singleElement()
+        .asString()
+        .contains("manager", "Book the meeting");
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.document.xlsx.WorkbookReadBack;
 import org.candour.persistence.BulkCaseInserter;
@@ -84,6 +85,10 @@ class ListExportTest {
             .toList();
     String id = db.openCase(db.here());
     db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
+    db.run(
+        tx ->
+            tx.repository(TaskRepository.class)
+                .replace(db.here(), id, WorkListTest.tasksFor(rows)));
     for (ListRows.WorkFilter wanted :
         List.of(ALL, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.WEEK))) {
       Map<String, Long> rules =

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
@@ -29,12 +30,15 @@ import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.PersonRow;
+import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
@@ -88,7 +92,9 @@ class WorkListTest {
     for (int i = 60; i < 90; i++) {
       rows.add(owed(i % 3 == 0 ? "agency:council" : "post:manager", i));
     }
-    db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
+    String id = db.openCase(db.here());
+    db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
+    db.run(tx -> tx.repository(TaskRepository.class).replace(db.here(), id, tasksFor(rows)));
   }
 
   @Test
@@ -328,5 +334,28 @@ class WorkListTest {
     assertEquals(2, work.due().rows().size());
     assertEquals(1, work.due().rows().stream().filter(ListRows.WorkRow::overdue).count());
     assertEquals(1, work.counts().overdue());
+  }
+
+  /** Returns a task for each deadline. */
+  static List<Task> tasksFor(List<DueRow> rows) {
+    return IntStream.range(0, rows.size())
+        .mapToObj(
+            i -> {
+              DueRow row = rows.get(i);
+              Task.Timing timing =
+                  new Task.Timing(
+                      LocalDate.of(2026, 1, 1),
+                      Optional.empty(),
+                      Optional.of(new Task.Due(row.dueAt(), false, row.rule())));
+              return new Task(
+                  "review-1",
+                  "step-" + i,
+                  Task.Kind.DO,
+                  new TaskOwner(row.responsibleParty(), "Owner"),
+                  "A task",
+                  timing,
+                  new Task.Rank(i, false, 0));
+            })
+        .toList();
   }
 }
