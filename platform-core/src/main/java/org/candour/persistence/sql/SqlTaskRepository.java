@@ -28,7 +28,11 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   private static final String OF_OWNER =
       " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
   private static final String BY_CASE = "r.subject, r.priority";
-  private static final String BY_DATE = "r.due_at is null, r.due_at, " + BY_CASE;
+
+  /**
+   * The order of an owner's index range. It has no ties, so pages neither overlap nor skip a task.
+   */
+  private static final String BY_DATE = "r.due_at, r.subject, r.review, r.step";
 
   /** A part of a WHERE clause, with its parameters. */
   private record Condition(String text, List<Object> values) {
@@ -119,7 +123,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   @Override
   public List<OpenTaskItem> dated(
       PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, int maximum) {
-    return own(partnership, scope, due(dates, now), "r.due_at, r.subject", maximum);
+    return own(partnership, scope, due(dates, now), BY_DATE, BY_DATE + ", r.owes", maximum);
   }
 
   @Override
@@ -149,7 +153,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       PartnershipId partnership, AccessScope scope, boolean own, Instant now, int maximum) {
     Condition undated = Condition.current(now).and("r.due_at is null");
     if (own || !scope.everyCase()) {
-      return own(partnership, scope, undated, "r.subject", maximum);
+      return own(partnership, scope, undated, "r.subject", BY_CASE, maximum);
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
@@ -173,7 +177,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
         scope,
         Condition.current(now)
             .and("r.purpose in (" + Sql.placeholders(Arrays.asList(codes)) + ")", codes),
-        "r.due_at, r.subject",
+        BY_DATE,
+        "r.due_at is null, " + BY_DATE,
         maximum);
   }
 
@@ -223,6 +228,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       AccessScope scope,
       Condition condition,
       String indexOrder,
+      String order,
       int maximum) {
     if (scope.responsibleParty().isEmpty()) {
       return List.of();
@@ -231,7 +237,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     List<Object> values = new ArrayList<>();
     String any = "select r.*" + ofAnyOwner(partnership, scope, owned, values) + " limit ?";
     values.add(maximum);
-    List<OpenTaskItem> few = withCases(any, BY_DATE, maximum, values);
+    List<OpenTaskItem> few = withCases(any, order, maximum, values);
     if (few.size() < maximum) {
       return few;
     }
@@ -249,7 +255,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
               + " limit ?)");
       values.add(maximum);
     }
-    return withCases(String.join(" union all ", ranges), BY_DATE, maximum, values);
+    return withCases(String.join(" union all ", ranges), order, maximum, values);
   }
 
   private static String ofAnyOwner(

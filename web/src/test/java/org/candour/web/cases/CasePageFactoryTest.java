@@ -19,6 +19,7 @@ import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -90,12 +91,30 @@ class CasePageFactoryTest {
                     .notKnowing("looked-after")
                     .notKnowing("died"))
             .contains(duty));
-    assertFalse(
-        stepsPage(
-                CasePageFixture.withStep("dudley", "sar-decision")
-                    .notKnowing("looked-after")
-                    .notKnowing("died"))
-            .contains(duty));
+    CasePageFixture notAsked =
+        CasePageFixture.all()
+            .filter(
+                fixture ->
+                    fixture
+                        .framework
+                        .ofCase()
+                        .flatMap(duties -> duties.step("care-death-notice"))
+                        .isPresent())
+            .filter(fixture -> !fixture.type.referral().facts().contains("looked-after"))
+            .findFirst()
+            .orElseThrow()
+            .notKnowing("looked-after")
+            .notKnowing("died");
+    assertEquals(
+        StepStatus.State.WAITS,
+        notAsked
+            .view()
+            .assessment()
+            .caseDuties()
+            .flatMap(duties -> duties.step("care-death-notice"))
+            .orElseThrow()
+            .state());
+    assertFalse(stepsPage(notAsked).contains(duty));
   }
 
   @ParameterizedTest

@@ -165,6 +165,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
             .filter(task -> task.isCurrent(now()))
             .filter(
                 task -> requests.stream().noneMatch(step -> step.step().id().equals(task.step())))
+            .sorted(Comparator.comparing(task -> task.dueBefore().orElse(Instant.MAX)))
             .toList();
     return new CasePage.Tasks(
         own.stream().limit(1).toList(),
