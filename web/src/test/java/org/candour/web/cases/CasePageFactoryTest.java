@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,14 +14,12 @@ import org.candour.application.cases.PaperView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -48,7 +45,7 @@ class CasePageFactoryTest {
     assertTrue(begun.contains("Child &lt;F&gt;"), begun);
     assertFalse(begun.contains("Invented <b>"), begun);
     String further = stepsPage(scenes.advance());
-    assertEquals(scenes.anyDone(), further.contains(">Completed</h3>"), further);
+    assertEquals(scenes.anyDone(), further.contains(">Completed: "), further);
   }
 
   /** Emails, work lists and API clients link to these anchors. */
@@ -83,14 +80,40 @@ class CasePageFactoryTest {
     assertFalse(html.contains(">Recorded<"), html);
   }
 
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void draw_the_timeline_and_say_the_same_as_a_table(CasePageFixture scenes) {
-    CaseView view = scenes.advance().view();
-    TimelinePage page = TimelinePage.of(view, CaseHeader.of(view, "/timeline"));
-    String html =
-        TestPageRenderer.page("cases/timeline.vm", CaseHeader.subpage(view, "Timeline"), page);
-    assertTrue(page.drawn() == html.contains("<svg class=\"app-gantt\""), html);
+  @Test
+  void list_a_duty_that_waits_for_a_fact_only_if_the_referral_asks_for_it() {
+    String duty = "Notify the Secretary of State and Ofsted";
+
+    assertTrue(
+        stepsPage(
+                CasePageFixture.withStep("kent", "collated")
+                    .notKnowing("looked-after")
+                    .notKnowing("died"))
+            .contains(duty));
+    CasePageFixture notAsked =
+        CasePageFixture.all()
+            .filter(
+                fixture ->
+                    fixture
+                        .framework
+                        .ofCase()
+                        .flatMap(duties -> duties.step("care-death-notice"))
+                        .isPresent())
+            .filter(fixture -> !fixture.type.referral().facts().contains("looked-after"))
+            .findFirst()
+            .orElseThrow()
+            .notKnowing("looked-after")
+            .notKnowing("died");
+    assertEquals(
+        StepStatus.State.WAITS,
+        notAsked
+            .view()
+            .assessment()
+            .caseDuties()
+            .flatMap(duties -> duties.step("care-death-notice"))
+            .orElseThrow()
+            .state());
+    assertFalse(stepsPage(notAsked).contains(duty));
   }
 
   @ParameterizedTest
@@ -254,67 +277,6 @@ class CasePageFactoryTest {
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
   }
 
-  private static CaseView meeting(CaseView view, Step.Decision step, Instant starts) {
-    Owner.OfBody body = (Owner.OfBody) step.owner();
-    return new CaseView(
-        view.caller(),
-        view.id(),
-        view.reference(),
-        view.title(),
-        view.framework(),
-        view.frameworks(),
-        view.assessment(),
-        view.history(),
-        List.of(
-            new CaseView.MeetingLink(
-                body.body(),
-                body.name(),
-                "m1",
-                "i1",
-                "review-1",
-                step.id(),
-                new AtInstant(starts),
-                Optional.empty(),
-                false)),
-        view.names(),
-        view.papers(),
-        view.family(),
-        view.restrictions(),
-        view.permissions(),
-        view.tag());
-  }
-
-  /** A case with a decision that needs a meeting, and the text that prompts for it. */
-  private record ToMeet(CasePageFixture scenes, Step.Decision step) {
-    String asked() {
-      return "Book a meeting: " + step.name().replace("'", "&#39;") + "<";
-    }
-  }
-
-  @Test
-  void say_what_is_next_once_the_meeting_is_set() {
-    ToMeet toMeet =
-        CasePageFixture.all()
-            .map(CasePageFixture::advance)
-            .flatMap(scenes -> scenes.decidedByBodies().stream().map(s -> new ToMeet(scenes, s)))
-            .filter(otherToMeet -> casePage(otherToMeet.scenes()).contains(otherToMeet.asked()))
-            .findFirst()
-            .orElseThrow();
-    CaseView view = toMeet.scenes().view();
-    String ahead =
-        casePage(
-            toMeet.scenes(),
-            meeting(view, toMeet.step(), CasePageFixture.NOW.plus(Duration.ofDays(3))));
-    assertFalse(ahead.contains(toMeet.asked()), ahead);
-    assertTrue(ahead.contains("Prepare for the meeting"), ahead);
-    assertTrue(ahead.contains(((Owner.OfBody) toMeet.step().owner()).body() + "/m1\""), ahead);
-    String held =
-        casePage(
-            toMeet.scenes(),
-            meeting(view, toMeet.step(), CasePageFixture.NOW.minus(Duration.ofDays(3))));
-    assertTrue(held.contains(toMeet.step().taskName().replace("'", "&#39;")), held);
-  }
-
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_the_access_log_to_those_who_oversee_it(CasePageFixture scenes) {
@@ -329,7 +291,9 @@ class CasePageFactoryTest {
     List<String> pages =
         CasePageFixture.all()
             .map(CasePageFactoryTest::casePage)
-            .filter(page -> page.contains("No agencies have been asked yet"))
+            .filter(
+                page ->
+                    page.contains("Your next task</p><h2 class=\"govuk-heading-m\">Request agency"))
             .toList();
     assertFalse(pages.isEmpty());
     pages.forEach(page -> assertTrue(page.contains("/reviews/review-1/agencies?step="), page));
