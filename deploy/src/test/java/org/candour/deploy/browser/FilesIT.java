@@ -73,7 +73,7 @@ class FilesIT extends BrowserTest {
   /** Makes a pack of the case with its referral and its files, one of which is damaged. */
   private void assertPacked(Page page, BrowserUser v, String aCase) throws IOException {
     page.navigate(aCase + "/documents");
-    page.getByText("Case pack").first().click();
+    page.locator("main a[href$='/packs']").first().click();
     v.press("Create the pack");
     page.getByText("Download the PDF").waitFor();
     v.assertShows("It is damaged");

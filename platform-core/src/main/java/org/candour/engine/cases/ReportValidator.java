@@ -104,9 +104,8 @@ record ReportValidator(
                 context.framework(), context.assessment().facts(), review, caseFile.journal()),
             context.assessment().plan());
     for (ReportTemplate.Section section : content.missing()) {
-      result.addStrictRequirement(
-          Reason.input(section.id(), "Write the section “" + section.name() + "”."),
-          "Recorded without the report’s section “" + section.name() + "”.");
+      result.addViolation(
+          Reason.input(section.id(), "Write the section “" + section.name() + "”."));
     }
   }
 

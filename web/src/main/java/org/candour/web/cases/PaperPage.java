@@ -101,7 +101,8 @@ public record PaperPage(
                         .review(paperStatus.review())
                         .flatMap(r -> r.step(id))
                         .stream())
-            .flatMap(step -> AgencyAnswers.waiting(step, view.framework()))
+            .flatMap(step -> step.awaited().stream())
+            .map(agency -> FrameworkNames.agency(view.framework(), agency))
             .map(agency -> new AnswerLine(agency, "Outstanding"));
     return Stream.concat(answered, waited).toList();
   }

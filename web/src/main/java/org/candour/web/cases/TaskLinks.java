@@ -7,7 +7,6 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.tasks.Task;
 import org.candour.web.cases.returns.ReturnUrls;
@@ -27,8 +26,7 @@ public record TaskLinks(CaseView view) {
       case RELEASE -> base + "/publication";
       case COMMENT, ANSWER_COMMENTS ->
           DocumentUrls.page(view.caller(), view.reference(), task.review(), task.step());
-      case CHASE ->
-          ReturnUrls.chase(view, task.review(), task.step(), agenciesToChase(status(task)));
+      case CHASE -> ReturnUrls.tab(view);
       case RETURN, REPLY -> form(task, task.review().equals(ReviewType.OF_CASE) ? "do" : "return");
       case BOOK, BOOK_AHEAD -> form(task, "plan-meeting");
       case DECIDE_AT_MEETING ->
@@ -66,21 +64,6 @@ public record TaskLinks(CaseView view) {
       return "do";
     }
     return status.step() instanceof Step.Decision ? "decide" : "endorse";
-  }
-
-  /** Returns the agencies that are overdue or, if none is, all that have yet to answer. */
-  private static String[] agenciesToChase(StepStatus status) {
-    String[] overdue =
-        status.due().stream()
-            .filter(due -> due.state() == StepDeadline.State.OVERDUE)
-            .flatMap(due -> due.agency().stream())
-            .distinct()
-            .toArray(String[]::new);
-    return overdue.length > 0
-        ? overdue
-        : status.agencies().stream()
-            .filter(agency -> !status.byAgency().containsKey(agency))
-            .toArray(String[]::new);
   }
 
   /** The business unit completes a step that requests returns by sending the request. */

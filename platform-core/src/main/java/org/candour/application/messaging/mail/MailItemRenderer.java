@@ -60,6 +60,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               CASE,
               mail -> Optional.of(SurveyResultsNotifier.render(mail.row(), mail.reference()))),
           about(
+              ReturnNotifier::handles,
+              CASE,
+              mail -> ReturnNotifier.render(mail.row(), mail.reference(), mail.loaded())),
+          about(
               CommentNotifier::handles,
               CASE,
               mail -> CommentNotifier.render(mail.row(), mail.loaded())),

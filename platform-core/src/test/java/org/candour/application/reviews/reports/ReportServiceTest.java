@@ -264,7 +264,8 @@ class ReportServiceTest {
   }
 
   @Test
-  void an_empty_section_or_open_challenge_refuses_it_but_only_flags_an_older_client(TestStore db) {
+  void an_empty_section_or_open_challenge_refuses_it_but_a_challenge_only_flags_an_older_client(
+      TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     ReportCommand submit = new ReportCommand.SubmitReport(REVIEW, Optional.empty());
     done(at.save("manager", "decision", "", 0));
@@ -278,10 +279,15 @@ class ReportServiceTest {
         .as("the decision has a table, but needs text")
         .containsExactly("analysis", "decision", "challenge");
 
-    CaseView flagged =
-        done(at.execute("manager", submit, CommandOptions.now().with(Strictness.PARTIAL)))
-            .caseView();
-    assertThat(Gaps.in(flagged.assessment(), flagged.history())).hasSize(3);
+    CommandOptions older = CommandOptions.now().with(Strictness.PARTIAL);
+    assertThat(refusal(at.execute("manager", submit, older))).hasSize(2);
+
+    done(at.save("manager", "analysis", "Written.", 0));
+    done(
+        at.save(
+            "manager", "decision", "Written.", section(at.view("manager"), "decision").revision()));
+    CaseView flagged = done(at.execute("manager", submit, older)).caseView();
+    assertThat(Gaps.in(flagged.assessment(), flagged.history())).hasSize(1);
   }
 
   @Test

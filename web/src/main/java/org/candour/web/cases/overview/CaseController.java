@@ -20,6 +20,7 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.ReadKind;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.worklist.ListService;
 import org.candour.web.cases.AgencyRequestCard;

@@ -12,6 +12,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -30,7 +31,6 @@ import org.candour.web.cases.ToDo;
 import org.candour.web.cases.family.FamilyCard;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.Badge;
-import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +73,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         outcome.filter(made -> !begun).stream().toList(),
         tasks(review, requests),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
+        view.nationalDeadline(review).map(NationalDeadline::message).orElse(""),
         ReferralSummary.of(review, view, head.base()).stream().toList(),
         requests.stream().map(step -> returns.section(review, step)).toList(),
         FamilyCard.of(view),
@@ -83,7 +84,6 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
             ReviewerCard.of(review, view, head.base()).stream().toList(),
             contacts.flatMap(FamilyContactCard::of).stream().toList()),
         new CaseNotices(view, head.base(), returns.respondents()).links(),
-        pagesWithoutTab(),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES));
   }
 
@@ -104,17 +104,6 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
             .skip(1)
             .flatMap(stage -> stage.steps().stream())
             .anyMatch(step -> step.state() == StepStatus.State.MET);
-  }
-
-  private List<Link> pagesWithoutTab() {
-    return Stream.of(
-            Link.to("Meetings", head.base() + "/meetings"),
-            Link.to("Documents", head.base() + "/documents"),
-            Link.to("Actions", head.base() + "/actions"),
-            Link.to("History", head.base() + "/history"),
-            Link.to("Manage case", head.base() + "/manage"))
-        .filter(page -> head.tabs().stream().noneMatch(tab -> tab.href().equals(page.href())))
-        .toList();
   }
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */

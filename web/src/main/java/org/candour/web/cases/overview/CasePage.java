@@ -17,8 +17,8 @@ import org.candour.web.common.Link;
  *
  * @param intact whether the hash chain of the case's journal verifies
  * @param reviews a summary of each review, for switching between them
+ * @param nationalDeadline the earlier national date of a late referral; empty otherwise
  * @param notices links to other matters that need attention
- * @param more the pages that the reader may use but has no tab for
  * @param latest the newest entries. The first is shown; the rest keep their anchors, which released
  *     links point to
  */
@@ -30,13 +30,13 @@ public record CasePage(
     List<OutcomeView> outcome,
     Tasks tasks,
     List<ClockView> clock,
+    String nationalDeadline,
     List<ReferralSummary> referral,
     List<ReturnsPage.Section> returns,
     FamilyCard family,
     List<MeetingLine> meeting,
     ReviewWork work,
     List<Link> notices,
-    List<Link> more,
     List<HistoryItem> latest) {
 
   /**

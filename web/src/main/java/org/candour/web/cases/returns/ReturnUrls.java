@@ -1,7 +1,5 @@
 package org.candour.web.cases.returns;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
@@ -46,13 +44,5 @@ public final class ReturnUrls {
 
   public static String request(CaseView view, String review, String step) {
     return request(view, review) + "?step=" + Urls.encode(step);
-  }
-
-  /** Returns a URL that leads to where these agencies can be chased. */
-  public static String chase(CaseView view, String review, String step, String... agencies) {
-    return request(view, review, step)
-        + Arrays.stream(agencies)
-            .map(agency -> "&chase=" + Urls.encode(agency))
-            .collect(Collectors.joining());
   }
 }

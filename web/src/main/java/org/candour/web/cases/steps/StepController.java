@@ -110,7 +110,12 @@ public class StepController extends AbstractController {
       }
       Optional<String> page =
           MeetingTaskLinks.url(view, review, step)
-              .or(() -> listPath(view).map(caseUrl(view)::concat));
+              .or(() -> listPath(view).map(caseUrl(view)::concat))
+              .or(
+                  () ->
+                      ReportSummary.sentAt(view, review, step)
+                          .filter(ReportSummary::signedOff)
+                          .map(ReportSummary::href));
       if (page.isPresent()) {
         return page;
       }

@@ -138,7 +138,7 @@ public abstract class AbstractMeetingController extends AbstractController {
             .map(entry -> entry.url() + "#item")
             .findFirst()
             .orElse(MeetingPage.address(screen.view()));
-    return PageResponses.redirectTo(url);
+    return FormFlow.keepingDraft(PageResponses.redirectTo(url));
   }
 
   /** Confirms a save and stays on the item, with whatever else has been typed for it. */

@@ -1,7 +1,6 @@
 package org.candour.web.reviews.documents;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.letters.Addressee;
@@ -45,30 +44,16 @@ public record DocumentsPage(
         view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");
   }
 
+  /** Once a review is on an agenda, its link leads to the meeting's pack. */
   private static List<Item> packs(CaseView view, String base) {
-    Stream<Item> ofMeetings =
-        view.meetings().stream()
-            .map(
-                meeting ->
-                    new Item(
-                        "Meeting pack",
-                        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
-                        Urls.of(
-                            "p",
-                            view.caller().user().partnership().value(),
-                            "meetings",
-                            meeting.body(),
-                            meeting.meeting(),
-                            "packs")));
-    Stream<Item> ofReviews =
-        view.assessment().reviews().stream()
-            .filter(review -> view.reads(review.review()))
-            .map(
-                review ->
-                    new Item(
-                        "Case pack",
-                        review.type().name(),
-                        base + Urls.of("reviews", review.review(), "packs")));
-    return Stream.concat(ofMeetings, ofReviews).distinct().toList();
+    return view.assessment().reviews().stream()
+        .filter(review -> view.reads(review.review()))
+        .map(
+            review ->
+                new Item(
+                    "Pack",
+                    review.type().name(),
+                    base + Urls.of("reviews", review.review(), "packs")))
+        .toList();
   }
 }
