@@ -5465,6 +5465,11 @@ $defs:
         description: Whether the report can be signed off while this section is empty.
         $ref: '#/$defs/yes or no'
         examples: ['yes']
+      needs text:
+        title: Does it need text as well as its tables?
+        description: Whether the section counts as empty until it has text, whatever its tables list.
+        $ref: '#/$defs/yes or no'
+        examples: ['yes']
     required: [name]
     unevaluatedProperties: false
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -91,14 +92,25 @@ class ManualTest {
 
   /** Returns the problems on all pages, each with its page. */
   private static List<String> problems(Function<Path, Stream<String>> wrong) throws IOException {
-    try (Stream<Path> files = Files.walk(TOP)) {
-      return files
-          .filter(file -> file.toString().endsWith(".md"))
-          .filter(file -> isSourcePage(TOP.relativize(file)))
-          .flatMap(page -> wrong.apply(page).map(what -> TOP.relativize(page) + ": " + what))
-          .sorted()
-          .toList();
+    return pagesIn(TOP).stream()
+        .flatMap(page -> wrong.apply(page).map(what -> TOP.relativize(page) + ": " + what))
+        .sorted()
+        .toList();
+  }
+
+  /** Never enters build output, where other tests create and delete files meanwhile. */
+  private static List<Path> pagesIn(Path directory) throws IOException {
+    List<Path> pages = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(directory)) {
+      for (Path entry : entries.filter(path -> isSourcePage(TOP.relativize(path))).toList()) {
+        if (Files.isDirectory(entry)) {
+          pages.addAll(pagesIn(entry));
+        } else if (entry.toString().endsWith(".md")) {
+          pages.add(entry);
+        }
+      }
     }
+    return pages;
   }
 
   /** Checks that a page is neither build output nor hidden, except in {@code .github}. */

@@ -1,6 +1,7 @@
 package org.candour.engine.tasks;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,7 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
@@ -43,7 +46,10 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
                             .toList()))
             .toList();
     List<Task> tasks = new ArrayList<>(answers.stream().filter(this::isAsked).toList());
-    if (tasks.size() < answers.size() && !review.type().isOfCase()) {
+    Optional<ReturnProposal> proposal = firstProposal();
+    if (proposal.isPresent()) {
+      tasks.add(answerTo(proposal.get(), answers));
+    } else if (tasks.size() < answers.size() && !review.type().isOfCase()) {
       tasks.add(
           factory.task(
               Task.Kind.CHASE,
@@ -54,6 +60,35 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
       chase(factory, answers, isReturn).ifPresent(tasks::add);
     }
     return tasks;
+  }
+
+  private Optional<ReturnProposal> firstProposal() {
+    return AgencyReturn.of(review, status).stream()
+        .flatMap(owed -> ReturnProposal.latest(owed, caseFile.journal()).stream())
+        .filter(ReturnProposal::isPending)
+        .min(Comparator.comparing(ReturnProposal::sequence));
+  }
+
+  /** It takes the place of a chase, because the agency is the one that is waiting. */
+  private Task answerTo(ReturnProposal proposal, List<Task> answers) {
+    String agency =
+        answers.stream()
+            .map(Task::owner)
+            .filter(owner -> owner.agency().equals(Optional.of(proposal.of().agency())))
+            .map(TaskOwner::name)
+            .findFirst()
+            .orElse("an agency");
+    String subject = proposal.until().isPresent() ? "more time" : "a new contact";
+    LocalDate asked = LondonTime.dayOf(proposal.entry().entry().metadata().recorded());
+    Task.Due target = new Task.Due(LondonTime.endOf(caseFile.calendar().after(asked, 1)), true, "");
+    return new Task(
+        review.review(),
+        status.step().id(),
+        Task.Kind.CHASE,
+        TaskOwner.BUSINESS_UNIT,
+        "Answer the request from " + agency + " for " + subject,
+        new Task.Timing(asked, Optional.empty(), Optional.of(target)),
+        Task.Rank.FIRST);
   }
 
   private Task request(TaskFactory factory, boolean isReturn) {

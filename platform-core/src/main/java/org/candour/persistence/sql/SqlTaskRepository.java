@@ -25,6 +25,10 @@ import org.candour.persistence.jpa.SqlTimestamps;
  */
 public record SqlTaskRepository(Sql sql) implements TaskRepository {
 
+  /** A star leaves out the invisible columns. */
+  private static final String SELECT =
+      "select r.*, r.purpose, r.owner_name, r.rule, r.available_from, r.queued, r.followers";
+
   private static final String OF_OWNER =
       " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
   private static final String BY_CASE = "r.subject, r.priority";
@@ -67,7 +71,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   public void replace(PartnershipId partnership, String caseId, List<Task> tasks) {
     List<Task> stored =
         sql.query(
-            "select * from open_task where partnership = ? and subject = ?",
+            SELECT + " from open_task r where partnership = ? and subject = ?",
             TaskColumns::task,
             List.of(partnership.value(), caseId));
     Set<String> wanted = tasks.stream().map(Task::code).collect(Collectors.toSet());
@@ -109,7 +113,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     values.addAll(caseIds);
     return sql
         .query(
-            "select * from open_task where partnership = ? and subject in ("
+            SELECT
+                + " from open_task r where partnership = ? and subject in ("
                 + Sql.placeholders(caseIds)
                 + ")",
             row -> Map.entry(row.getString("subject"), TaskColumns.task(row)),
@@ -157,7 +162,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
-        "select r.* from open_task r where r.partnership = ?"
+        SELECT
+            + " from open_task r where r.partnership = ?"
             + undated.in(partnership, scope, values)
             + " order by r.subject limit ?";
     values.add(maximum);
@@ -187,7 +193,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       PartnershipId partnership, AccessScope scope, String reviewType, String step, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value(), step, reviewType));
     String rows =
-        "select r.* from open_task r left join review_progress p"
+        SELECT
+            + " from open_task r left join review_progress p"
             + " on p.partnership = r.partnership and p.subject = r.subject and p.review = r.review"
             + " where r.partnership = ? and r.step = ? and coalesce(p.review_type, '') = ?"
             + new CaseAccessSql(partnership, scope).and("r.subject", values)
@@ -235,7 +242,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     }
     Condition owned = condition.ownedBy(scope);
     List<Object> values = new ArrayList<>();
-    String any = "select r.*" + ofAnyOwner(partnership, scope, owned, values) + " limit ?";
+    String any = SELECT + ofAnyOwner(partnership, scope, owned, values) + " limit ?";
     values.add(maximum);
     List<OpenTaskItem> few = withCases(any, order, maximum, values);
     if (few.size() < maximum) {
@@ -246,7 +253,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     for (String owner : new TreeSet<>(scope.responsibleParty())) {
       values.addAll(List.of(partnership.value(), owner));
       ranges.add(
-          "(select r.*"
+          "("
+              + SELECT
               + OF_OWNER
               + " = ?"
               + owned.in(partnership, scope, values)

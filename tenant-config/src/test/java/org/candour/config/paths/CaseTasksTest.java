@@ -212,8 +212,8 @@ class CaseTasksTest {
     assertThat(tasks("manager"))
         .extracting(task -> task.name() + " +" + task.rank().followers())
         .containsExactly("Commission a reviewer +1", "Update the Board +1");
-    assertThat(names("director")).containsExactly("Write the foreword");
-    assertThat(names("member")).isEmpty();
+    assertThat(names("director")).containsExactly("Send your return", "Write the foreword");
+    assertThat(names("member")).containsExactly("Send your return");
   }
 
   @Test
@@ -225,7 +225,7 @@ class CaseTasksTest {
     remind("inspectorate");
 
     assertThat(names("manager")).containsExactly("Commission a reviewer");
-    assertThat(names("member")).containsExactly("Tell your inspectorate");
+    assertThat(names("member")).containsExactly("Send your return", "Tell your inspectorate");
   }
 
   @Test

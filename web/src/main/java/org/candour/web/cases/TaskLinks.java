@@ -9,10 +9,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.tasks.Task;
-import org.candour.web.cases.returns.ReturnUrls;
 import org.candour.web.common.Urls;
-import org.candour.web.reviews.documents.DocumentUrls;
-import org.candour.web.reviews.reports.ReportSummary;
 
 /** Finds the page where a task is done. */
 public record TaskLinks(CaseView view) {
@@ -22,10 +19,9 @@ public record TaskLinks(CaseView view) {
     return switch (task.kind()) {
       case RECHECK -> base + "/steps#again";
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION ->
-          ReportSummary.url(base, task.review());
+          ReviewUrls.report(base, task.review());
       case RELEASE -> base + "/publication";
-      case COMMENT, ANSWER_COMMENTS ->
-          DocumentUrls.page(view.caller(), view.reference(), task.review(), task.step());
+      case COMMENT, ANSWER_COMMENTS -> ReviewUrls.document(base, task.review(), task.step());
       case CHASE -> ReturnUrls.tab(view);
       case RETURN, REPLY -> form(task, task.review().equals(ReviewType.OF_CASE) ? "do" : "return");
       case BOOK, BOOK_AHEAD -> form(task, "plan-meeting");

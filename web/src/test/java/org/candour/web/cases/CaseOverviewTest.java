@@ -97,7 +97,7 @@ class CaseOverviewTest {
       assertThat(Stream.concat(page.tasks().next().stream(), page.tasks().others().stream()))
           .filteredOn(task -> task.name().equals("Chase the overdue returns"))
           .singleElement()
-          .satisfies(chase -> assertThat(chase.href().split("&chase=", -1)).hasSize(4));
+          .satisfies(chase -> assertThat(chase.href()).endsWith("/returns"));
       assertThat(page.returns().get(0).heading()).endsWith("0 of 3 received");
       assertThat(html(fixture.view(), page))
           .contains("01632 960 412", ">Chase<", ">Add a contact<");

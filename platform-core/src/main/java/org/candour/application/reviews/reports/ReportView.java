@@ -12,9 +12,9 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.Engine;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.cases.ScrutinyValidator;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.validation.Journal;
 
@@ -110,7 +110,7 @@ public record ReportView(
 
   /** Whether a scrutineer's challenge has to be answered before it is sent for sign-off. */
   public boolean isChallenged() {
-    return ScrutinyValidator.countUnanswered(Journal.of(caseView.history())) > 0;
+    return Engine.hasUnansweredChallenge(Journal.of(caseView.history()));
   }
 
   /** Whether an edit by the reader leaves the report with them for sign-off. */

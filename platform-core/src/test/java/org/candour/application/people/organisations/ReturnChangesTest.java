@@ -150,6 +150,8 @@ class ReturnChangesTest {
 
     done(asked.by("jo", ask));
     asked.assertMailed("ann@council.example", "Action needed: Answer a request for more time");
+    assertThat(asked.view().tasks())
+        .anyMatch(shown -> shown.own() && shown.task().name().endsWith("for more time"));
     assertThat(asked.by("jo", asked.answer(true, ""))).isInstanceOf(Outcome.Refused.class);
     assertThat(refusedFields(asked.by("ann", asked.answer(false, ""))))
         .containsExactly(ReturnEvent.REASON);

@@ -74,7 +74,7 @@ public class AnotherReviewController extends AbstractController {
   @Path("{type}")
   public Response send(@PathParam("type") String type, FormData formData) {
     CaseView view = openCase();
-    ReferralForm form = form(view, type, formData);
+    var form = form(view, type, formData);
     FormFlow flow = flow(view, form);
     if (!form.concurrentEdits().isEmpty()) {
       List<FieldError> errors = new ArrayList<>(form.errors());

@@ -11,6 +11,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;

@@ -7,6 +7,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;

@@ -14,6 +14,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.ReturnUrls;
 
 /**
  * An agency's request for more time or another contact, as the business unit decides it.

@@ -11,6 +11,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.people.InvitationLinkPage;

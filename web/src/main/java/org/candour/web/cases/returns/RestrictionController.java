@@ -21,6 +21,7 @@ import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;

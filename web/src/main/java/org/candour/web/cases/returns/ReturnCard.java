@@ -11,6 +11,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;

@@ -33,6 +33,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;

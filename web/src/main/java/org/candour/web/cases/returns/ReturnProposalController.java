@@ -18,6 +18,7 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;

@@ -15,6 +15,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;

@@ -18,6 +18,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Pager;

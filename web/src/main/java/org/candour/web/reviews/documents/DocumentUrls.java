@@ -7,6 +7,7 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Urls;
 
 /** The URLs of a review's documents and of the policy's templates. */
@@ -15,7 +16,7 @@ public final class DocumentUrls {
 
   /** Returns the page of one document. */
   public static String page(Caller caller, String reference, String review, String document) {
-    return CaseHeader.url(caller, reference) + Urls.of("reviews", review, "documents", document);
+    return ReviewUrls.document(CaseHeader.url(caller, reference), review, document);
   }
 
   static String download(CaseView view, DocumentVersion version) {

@@ -10,6 +10,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
@@ -52,7 +53,7 @@ public record ReportSummary(
 
   /** Returns the URL of a review's report, given the URL of its case. */
   public static String url(String caseUrl, String review) {
-    return caseUrl + Urls.of("reviews", review, "report");
+    return ReviewUrls.report(caseUrl, review);
   }
 
   private static boolean isUnsent(ReviewStatus review, ReportTemplate template) {

@@ -1,8 +1,7 @@
-package org.candour.web.cases.returns;
+package org.candour.web.cases;
 
 import org.candour.application.cases.CaseView;
 import org.candour.engine.assessment.AgencyReturn;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 
 /** URLs of the pages for requesting and tracking returns. */
@@ -22,12 +21,12 @@ public final class ReturnUrls {
   }
 
   /** Returns the URL of the page on which an agency writes its return. */
-  static String form(CaseView view, AgencyReturn of) {
+  public static String form(CaseView view, AgencyReturn of) {
     return step(view, of) + Urls.of("return", of.agency());
   }
 
   /** Returns the URL at which the business unit records a return that came another way. */
-  static String record(CaseView view, AgencyReturn of) {
+  public static String record(CaseView view, AgencyReturn of) {
     return step(view, of) + "/do?agency=" + Urls.encode(of.agency());
   }
 

@@ -1,0 +1,16 @@
+package org.candour.web.cases;
+
+import org.candour.web.common.Urls;
+
+/** The URLs of a review's pages that tasks lead to, below the URL of its case. */
+public final class ReviewUrls {
+  private ReviewUrls() {}
+
+  public static String report(String caseUrl, String review) {
+    return caseUrl + Urls.of("reviews", review, "report");
+  }
+
+  public static String document(String caseUrl, String review, String document) {
+    return caseUrl + Urls.of("reviews", review, "documents", document);
+  }
+}
