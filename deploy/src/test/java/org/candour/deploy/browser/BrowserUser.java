@@ -255,6 +255,11 @@ public record BrowserUser(Page page, String partnership) {
   public void arrive(String meeting, String... people) {
     page.navigate(meeting);
     for (String person : people) {
+      if (page.locator("[name='where-" + person + "']").count() == 0) {
+        page.getByText("Add a deputy or guest").click();
+        page.locator("[name='attendee']").selectOption(person);
+        press("Add them");
+      }
       answer("where-" + person, "room");
     }
     press("Save attendance");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -250,6 +251,10 @@ final class OwnTenantCrawl {
           .findFirst()
           .map(OwnTenantCrawl::submissionOf);
     }
+    Optional<ScrapedForm> borrowed = borrowedForm(asked.template());
+    if (borrowed.isPresent()) {
+      return borrowed;
+    }
     if (asked.template().endsWith("/draft/questions")) {
       return homeForms.stream()
           .filter(form -> form.action().endsWith("/draft/merge"))
@@ -263,6 +268,37 @@ final class OwnTenantCrawl {
                     .filter(form -> isFor(asked, form))
                     .sorted(Comparator.comparing(ScrapedForm::relevance).reversed()))
         .findFirst();
+  }
+
+  /** These routes take the fields of another form, because the data set shows none of their own. */
+  private Optional<ScrapedForm> borrowedForm(String route) {
+    if (route.equals("/kept/draft")) {
+      return redirected("^.*/notes$", "/kept/draft");
+    }
+    if (route.endsWith("/proposals/{place}")) {
+      return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/proposals/1");
+    }
+    if (route.startsWith("/p/") && route.endsWith("/{review}/packs")) {
+      return redirected("(/reviews/[^/]+)/agencies$", "$1/packs");
+    }
+    if (route.startsWith("/p/") && route.endsWith("/{meeting}/attendance")) {
+      return redirected("(/meetings/[^/]+/[^/]+)/items/[^/]+$", "$1/attendance");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<ScrapedForm> redirected(String action, String replacement) {
+    Pattern pattern = Pattern.compile(action);
+    return Stream.concat(homeForms.stream(), otherForms.stream())
+        .filter(form -> pattern.matcher(form.action()).find())
+        .findFirst()
+        .map(
+            form ->
+                new ScrapedForm(
+                    pattern.matcher(form.action()).replaceFirst(replacement),
+                    form.fields(),
+                    form.from(),
+                    false));
   }
 
   /** The form that downloads a bundle is shown only after three others have been sent. */

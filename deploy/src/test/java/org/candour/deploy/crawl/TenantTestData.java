@@ -308,6 +308,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("ended", "");
     all.put("asked", "yes");
     all.put("show", "");
+    all.put("preview", "");
+    all.put("/change:do", "close");
     all.put("case", file.path("reference").asText());
     all.put("letter", "referrer");
     all.putIfAbsent("proposal", "colleague");
