@@ -310,6 +310,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("show", "");
     all.put("preview", "");
     all.put("/change:do", "close");
+    all.put("record-nil-return:answer", "nil");
+    all.put("record-nil-return:givenBy", "The practice manager");
+    all.put("changeReturn:name", "A Colleague");
+    all.put("changeReturn:address", "colleague@example.org");
+    all.put("redirect-report:chair", story.unit());
     all.put("case", file.path("reference").asText());
     all.put("letter", "referrer");
     all.putIfAbsent("proposal", "colleague");
