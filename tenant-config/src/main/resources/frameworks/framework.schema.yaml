@@ -57,15 +57,15 @@ x-key-groups:
   # Their values can name an agency, so a merger rewrites them.
   agency references: [agency, who, tells, vice, rotates, each of, of, answered by, by, day set by, opened by]
   # A change to one affects no case.
-  wording: [task, done, event, hint, otherwise, phase, clock, milestone]
+  wording: [guidance, task, done, event, hint, otherwise, phase, clock, milestone]
   # Lists whose order means something.
   ordered lists: [stages, facts, rotates, columns]
   # Skipped when a national rule is compared: they are presentation, or are compared on the parsed step.
-  neutral: [name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, milestone,
+  neutral: [guidance, name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, milestone,
     concept, counts as, otherwise, report, register, columns, reference prefix, reminders, notice says, template,
     prefill, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
   # Adding one relaxes a rule.
-  relaxing: [when, for, unless answered, needed until, only who answered, until, closes]
+  relaxing: [replaced by, done with, when, for, unless answered, needed until, only who answered, until, closes]
   # Lists that are stricter for being longer.
   cumulative lists: [tells, facts, each of, not if]
   # The meeting at which an example's action happens.
@@ -896,6 +896,12 @@ $defs:
         enum: [agencies that took part, agencies that did not take part, decision makers, whether the referral is in the pack,
           whether the reviewer is named, earliest removal date, whether all returns are in the pack]
         examples: [decision makers]
+      replaced by:
+        title: What has taken its place?
+        description: Takes the question off forms. Integrations can still answer it, and earlier answers are still shown. With “the report”,
+          the section that is drafted from it must be written before sign-off.
+        enum: [the record, the report, guidance]
+        examples: [the record]
       newly required:
         title: Can older integrations leave it out?
         description: Whether a client of an API version before 2026-12-26 may leave this question unanswered. The record then
@@ -3536,6 +3542,11 @@ $defs:
         description: A word or two that marks the date of this step on the clock.
         $ref: '#/$defs/text'
         examples: [Returns]
+      guidance:
+        title: Guidance to show beside the work
+        description: Sentences that are shown on the page where the step is done. Nothing is recorded about them.
+        $ref: '#/$defs/texts'
+        examples: ['[Keep the report brief.]']
       event:
         title: Describe its completion, such as “the report was sent”
         description: A phrase for the step's completion, such as “the report was sent”.
@@ -3930,6 +3941,18 @@ $defs:
                   to be recorded separately.
                 $ref: '#/$defs/text'
                 examples: [returns]
+              done with:
+                title: Which other step completes it?
+                x-names: [steps]
+                description: The first entry for that step completes this duty. It keeps its time limits, but is never a task and
+                  holds nothing up.
+                $ref: '#/$defs/text'
+                examples: [returns]
+              replaced by:
+                title: What has taken its place?
+                description: The duty is no longer required. Integrations can still record it, and earlier entries are still shown.
+                enum: [the record, the report, guidance]
+                examples: [the record]
               needed until:
                 title: No longer needed after which decision?
                 x-names: [steps]
@@ -4028,6 +4051,11 @@ $defs:
         description: What was done, in the past tense, for the history. It defaults to the name of the step.
         $ref: '#/$defs/text'
         examples: [Agency returns requested]
+      guidance:
+        title: Guidance to show beside the work
+        description: Sentences that are shown on the page where the step is done. Nothing is recorded about them.
+        $ref: '#/$defs/texts'
+        examples: ['[Keep the report brief.]']
       event:
         title: Describe its completion, such as “the report was sent”
         description: A phrase for the step's completion, such as “the report was sent”.
@@ -4353,6 +4381,11 @@ $defs:
         description: The cases in which it must be in it.
         $ref: '#/$defs/test of facts'
         examples: ['{ fact: died }']
+      replaced by:
+        title: What has taken its place?
+        description: Takes the confirmation off forms. Integrations can still answer it.
+        enum: [the record, the report, guidance]
+        examples: [the record]
     required: [name]
     allOf:
       - $ref: '#/$defs/rule keys'

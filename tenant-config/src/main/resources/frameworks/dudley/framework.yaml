@@ -3,7 +3,7 @@
 
 partnership: dudley
 name: Dudley Safeguarding People Partnership
-version: 4
+version: 5
 in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30

@@ -2,7 +2,7 @@
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
-version: 4
+version: 5
 in force from: 2020-03-09
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its

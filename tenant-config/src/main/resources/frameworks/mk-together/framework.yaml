@@ -3,7 +3,7 @@
 
 partnership: mk-together
 name: MK Together
-version: 4
+version: 5
 in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01

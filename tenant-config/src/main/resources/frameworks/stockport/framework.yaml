@@ -3,7 +3,7 @@
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
-version: 4
+version: 5
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-

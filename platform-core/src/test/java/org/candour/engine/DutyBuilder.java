@@ -74,6 +74,8 @@ public record DutyBuilder(Step.Obligation step) {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
   }
@@ -113,6 +115,8 @@ public record DutyBuilder(Step.Obligation step) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(returns),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty()),
             StepLabels.NONE));
   }

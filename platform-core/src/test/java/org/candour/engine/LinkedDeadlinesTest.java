@@ -196,6 +196,8 @@ class LinkedDeadlinesTest {
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
               Optional.empty()),
           StepLabels.NONE);
     }

@@ -157,6 +157,8 @@ public final class Northshire {
                   Optional.empty(),
                   Optional.of(new MeetingTask(kind, "what-next")),
                   Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
                   Optional.empty()),
               StepLabels.NONE));
     }

@@ -84,7 +84,7 @@ public record ReferralFormsResponse(
             .filter(fact -> type.referral().facts().contains(fact.id()))
             .map(fact -> fact(fact, type))
             .toList(),
-        type.referral().questions().stream()
+        type.referral().askedQuestions().stream()
             .map(
                 question ->
                     new AskedResponse(

@@ -23,6 +23,7 @@ import org.candour.domain.rule.Rule;
  * @param prefill what the form suggests as the answer
  * @param newlyRequired whether clients of older API versions may leave it unanswered
  * @param document the rules for the document, if it takes one
+ * @param replacedBy what has taken its place, if forms no longer ask it
  */
 public record PathwayQuestion(
     Field field,
@@ -34,7 +35,8 @@ public record PathwayQuestion(
     Optional<String> unlessAnswered,
     Optional<Prefill> prefill,
     boolean newlyRequired,
-    DocumentRules document) {
+    DocumentRules document,
+    Optional<Replacement> replacedBy) {
   public PathwayQuestion {
     onlyFor = Set.copyOf(onlyFor);
     mustBe = Set.copyOf(mustBe);
@@ -62,7 +64,8 @@ public record PathwayQuestion(
         unlessAnswered,
         prefill,
         false,
-        DocumentRules.NONE);
+        DocumentRules.NONE,
+        Optional.empty());
   }
 
   /** Creates a question that is not tied to the entries of a group fact. */
@@ -114,7 +117,33 @@ public record PathwayQuestion(
         unlessAnswered,
         prefill,
         newlyRequired,
-        document);
+        document,
+        replacedBy);
+  }
+
+  /** Returns a copy that forms no longer ask. */
+  public PathwayQuestion replacedBy(Replacement replacement) {
+    return new PathwayQuestion(
+        field,
+        rule,
+        onlyFor,
+        onlyWhen,
+        mustBe,
+        each,
+        unlessAnswered,
+        prefill,
+        newlyRequired,
+        document,
+        Optional.of(replacement));
+  }
+
+  /** Whether forms ask it. Otherwise it is never required, though an answer is still accepted. */
+  public boolean isAsked() {
+    return replacedBy.isEmpty();
+  }
+
+  public boolean isAnsweredInReport() {
+    return replacedBy.equals(Optional.of(Replacement.REPORT));
   }
 
   /** Whether a missing answer from a client of an older API version is a gap, not a refusal. */
@@ -145,6 +174,11 @@ public record PathwayQuestion(
 
   /** Returns whether the question is asked for this decision option and these facts. */
   public boolean applies(String option, Facts facts) {
+    return isAsked() && concerns(option, facts);
+  }
+
+  /** Returns whether its conditions are met, even if something has replaced it. */
+  public boolean concerns(String option, Facts facts) {
     return (onlyFor.isEmpty() || onlyFor.contains(option))
         && onlyWhen.map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true);
   }
@@ -157,7 +191,7 @@ public record PathwayQuestion(
     Value value = answers.get(field.id());
     if (value == null || Field.isBlank(value)) {
       // Only the journal shows whether a document is attached, so the engine checks that.
-      if (isExcusedBy(answers) || isDocument()) {
+      if (isExcusedBy(answers) || isDocument() || !isAsked()) {
         return Optional.empty();
       }
       return rule.map(

@@ -263,5 +263,10 @@ public record ReviewType(
       by = List.copyOf(by);
       questions = List.copyOf(questions);
     }
+
+    /** Returns the questions that the referral form may ask. */
+    public List<PathwayQuestion> askedQuestions() {
+      return questions.stream().filter(PathwayQuestion::isAsked).toList();
+    }
   }
 }

@@ -12,6 +12,7 @@ import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.rule.Rule;
 
 /** One step of a review's pathway. */
@@ -52,8 +53,23 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /** Returns the party that owes or decides the step. */
   Owner owner();
 
-  /** Returns the questions asked on completion. */
+  /** Returns every question that can be answered on completion, including replaced ones. */
   List<PathwayQuestion> questions();
+
+  /** Returns the questions that a form may ask. */
+  default List<PathwayQuestion> askedQuestions() {
+    return questions().stream().filter(PathwayQuestion::isAsked).toList();
+  }
+
+  /** Whether it is a duty that is no longer required, though an integration may still record it. */
+  default boolean isReplaced() {
+    return this instanceof Obligation duty && duty.completion().replacedBy().isPresent();
+  }
+
+  /** Returns the step whose first entry completes this duty, which is then never a task. */
+  default Optional<String> doneWith() {
+    return this instanceof Obligation duty ? duty.completion().doneWith() : Optional.empty();
+  }
 
   /** Returns the effect of this outcome on the review, apart from enabling later steps. */
   default OutcomeEffect effect(String outcome) {
@@ -179,6 +195,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      * @param meetingTask the preparation for a meeting that completes it, if any
      * @param requests the step whose returns it requests; sending that request completes it
      * @param appoints the post that it fills for this review only
+     * @param doneWith the step whose first entry completes it
+     * @param replacedBy what has taken its place, if it is no longer required
      */
     public record Completion(
         boolean byReferral,
@@ -186,7 +204,9 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         Optional<PublicationRules> publishes,
         Optional<MeetingTask> meetingTask,
         Optional<String> requests,
-        Optional<String> appoints) {}
+        Optional<String> appoints,
+        Optional<String> doneWith,
+        Optional<Replacement> replacedBy) {}
 
     public List<Option> answers() {
       return responses.answers();
@@ -245,7 +265,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      */
     public boolean needsNoDetails(String answer) {
       return !answers().get(0).id().equals(answer)
-          && questions.stream()
+          && askedQuestions().stream()
               .filter(question -> question.rule().isPresent())
               .allMatch(
                   question ->

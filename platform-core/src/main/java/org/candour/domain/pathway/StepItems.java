@@ -1,10 +1,7 @@
 package org.candour.domain.pathway;
 
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.learning.SurveyAudience;
 
@@ -100,17 +97,9 @@ public record StepItems(
     return people().isPresent() || isFor(ForEach.PROMISE) || fills(Makes.FAMILY_CONTACT);
   }
 
-  /** Whether a form asks this question. */
-  public boolean shows(PathwayQuestion question) {
-    return !replaced.contains(question.field().id());
-  }
-
-  /** Returns the questions to validate: those on the form, and any others that were answered. */
-  public List<PathwayQuestion> toValidate(
-      List<PathwayQuestion> questions, Map<String, Value> answers) {
-    return questions.stream()
-        .filter(ask -> shows(ask) || answers.containsKey(ask.field().id()))
-        .toList();
+  /** Whether the list takes the place of this question. */
+  public boolean replaces(PathwayQuestion question) {
+    return replaced.contains(question.field().id());
   }
 
   /** Whether the step is carried out on the page of each action. */

@@ -1,5 +1,6 @@
 package org.candour.domain.pathway;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  *     same caption share one clock
  * @param milestone the short label that marks its deadline on the clock
  * @param phase what the review is called from when this step opens
+ * @param guidance sentences that are shown beside the work
  */
 public record StepLabels(
     Optional<String> task,
@@ -19,7 +21,11 @@ public record StepLabels(
     Optional<Stage> stage,
     Optional<String> clock,
     Optional<String> milestone,
-    Optional<String> phase) {
+    Optional<String> phase,
+    List<String> guidance) {
+  public StepLabels {
+    guidance = List.copyOf(guidance);
+  }
 
   /** The labels of a step whose framework gives it only a name. */
   public static final StepLabels NONE =
@@ -29,7 +35,8 @@ public record StepLabels(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
 
   /** A stage of a review, with its position in the review's list of stages. */
   public record Stage(String name, int position) {}

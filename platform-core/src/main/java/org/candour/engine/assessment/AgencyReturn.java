@@ -123,7 +123,7 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
 
   /** Returns the questions whose answers can be restricted. The others decide what happens next. */
   public List<Field> restrictableQuestions() {
-    return duty().questions().stream()
+    return duty().askedQuestions().stream()
         .map(PathwayQuestion::field)
         .filter(field -> field.personal() && field.kind() != FieldKind.DOCUMENT)
         .distinct()

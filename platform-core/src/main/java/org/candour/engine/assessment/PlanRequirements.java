@@ -133,7 +133,7 @@ public final class PlanRequirements {
   }
 
   private static Optional<PathwayQuestion> replacedQuestion(Step step) {
-    return step.questions().stream().filter(question -> !step.items().shows(question)).findFirst();
+    return step.questions().stream().filter(step.items()::replaces).findFirst();
   }
 
   private static String number(String id) {

@@ -299,6 +299,13 @@ public final class ReviewJournalIndex {
     return byStep.getOrDefault(step, List.of());
   }
 
+  /** Returns the earliest entry that did or decided a step, for any agency. */
+  Optional<KnownEntry> firstRecord(String step) {
+    return of(step).stream()
+        .filter(known -> known.event() instanceof StepDone || outcomeOf(known.event()).isPresent())
+        .min(Comparator.comparing(known -> known.happened().start()));
+  }
+
   /** Returns the entry that closed each return, by agency. One that has arrived is not closed. */
   Map<String, KnownEntry> closedReturns(String step) {
     Map<String, KnownEntry> closed = new HashMap<>();

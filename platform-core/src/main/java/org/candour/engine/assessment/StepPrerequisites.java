@@ -96,6 +96,9 @@ public final class StepPrerequisites {
 
   private PrerequisiteState through(After after) {
     StepStatus step = stepStatus.apply(after.step());
+    if (step.step().doneWith().isPresent() && step.state() != State.MET) {
+      return skipping(step);
+    }
     if (step.state() == State.NOT_ASKED) {
       return after.outcomes().isEmpty() ? skipping(step) : new PrerequisiteState(true, List.of());
     }

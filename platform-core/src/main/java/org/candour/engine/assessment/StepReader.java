@@ -278,6 +278,17 @@ public final class StepReader {
   }
 
   private StepStatus whileOpen(Step step) {
+    if (step instanceof Step.Obligation duty && duty.isReplaced()) {
+      return duties
+          .recorded(duty)
+          .orElseGet(
+              () ->
+                  duties.answered(
+                      duty, StepStatus.withoutDetails(duty, State.NOT_ASKED, List.of())));
+    }
+    if (step.doneWith().isPresent()) {
+      return recorded(step).orElseGet(() -> followingAnother(step, step.doneWith().get()));
+    }
     if (StepItemsReader.handles(step)) {
       return items.status(step, recorded(step), () -> guarded(step));
     }
@@ -299,6 +310,22 @@ public final class StepReader {
               }
               return open;
             });
+  }
+
+  /** A duty that is done with another step is required only if that step is. */
+  private StepStatus followingAnother(Step step, String other) {
+    StepStatus own = guarded(step);
+    if (own.state() == State.NOT_ASKED) {
+      return own;
+    }
+    return review
+        .firstRecord(other)
+        .map(entry -> StepStatus.met(step, entry, "done", "Done"))
+        .orElseGet(
+            () ->
+                of(other).isDone()
+                    ? StepStatus.withoutDetails(step, State.NOT_ASKED, List.of())
+                    : own);
   }
 
   /**

@@ -293,8 +293,8 @@ record CaseContext(
 
   /** Checks that the step is available now, and whether it is early or late. */
   void checkTiming(StepStatus step, ValidationResult result) {
-    // A late return is still evidence, so an overtaken step can be recorded.
-    if (!step.overtaken()) {
+    // A late return is still evidence, and an integration may not know that a duty was replaced.
+    if (!step.overtaken() && !step.step().isReplaced()) {
       if (step.state() == StepStatus.State.NOT_ASKED) {
         result.addViolation(notRequiredReason(step));
       }

@@ -59,7 +59,7 @@ final class DecisionValidator {
     new StepItemsValidator(context, caseFile, result)
         .validate(decisionMade.review(), step, decisionMade.option());
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.questions(), decisionMade.answers()),
+        step.questions(),
         decisionMade.option(),
         DissentValidator.validate(decisionMade, result),
         context.assessment().facts(),

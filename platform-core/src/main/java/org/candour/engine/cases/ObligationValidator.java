@@ -7,6 +7,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -57,7 +58,7 @@ final class ObligationValidator {
           Commission.UNNAMED);
     }
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.questions(), stepDone.answers()),
+        step.questions(),
         stepDone.answer().orElse(""),
         stepDone.answers(),
         context.assessment().facts(),
@@ -152,8 +153,8 @@ final class ObligationValidator {
   }
 
   /**
-   * Refuses a duplicate. A duty fulfilled by the referral or a booking may still be recorded
-   * separately, with the date on which it was done.
+   * Refuses a duplicate. A duty fulfilled by the referral, a booking or another step may still be
+   * recorded separately, with the date on which it was done.
    */
   private static void requireNotYetRecorded(
       StepDone stepDone, StepStatus status, CaseFile caseFile, ValidationResult result) {
@@ -174,7 +175,11 @@ final class ObligationValidator {
         .anyMatch(
             e ->
                 e.event() instanceof ReviewOpened
-                    || e.event() instanceof ProgressEvent.SittingPlanned);
+                    || e.event() instanceof ProgressEvent.SittingPlanned
+                    || ReviewStepKey.from(e.event())
+                        .map(ReviewStepKey::step)
+                        .filter(step -> status.step().doneWith().equals(Optional.of(step)))
+                        .isPresent());
   }
 
   static void validateAnswer(

@@ -217,8 +217,7 @@ record OfferBuilder(
     if (step.questions().isEmpty()) {
       return List.of();
     }
-    return step.questions().stream()
-        .filter(step.items()::shows)
+    return step.askedQuestions().stream()
         .filter(a -> a.onlyWhen().map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true))
         .toList();
   }

@@ -149,7 +149,7 @@ public final class ReferralValidator {
         org.candour.domain.criteria.Facts facts,
         ValidationResult result) {
       questions.stream()
-          .filter(a -> a.applies(option, facts))
+          .filter(a -> a.concerns(option, facts))
           .forEach(
               a ->
                   a.validate(answers, facts)

@@ -42,7 +42,7 @@ record SettlementValidator(
     context.checkNotBlocked(settlement.review(), status, settlement.option(), result);
     DecisionValidator.validateOption(settlement.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.questions(), settlement.answers()),
+        step.questions(),
         settlement.option(),
         DissentValidator.validate(settlement, result),
         context.assessment().facts(),

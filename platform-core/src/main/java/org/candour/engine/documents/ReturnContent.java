@@ -24,9 +24,9 @@ public final class ReturnContent {
     return sent.agency().isPresent()
         && duty.answers().size() > 1
         && !duty.agreedFirst()
-        && !duty.questions().isEmpty()
+        && !duty.askedQuestions().isEmpty()
         && sent.answer().equals(Optional.of(duty.answers().get(0).id()))
-        && duty.questions().stream()
+        && duty.askedQuestions().stream()
             .filter(
                 question ->
                     question.onlyFor().isEmpty()

@@ -132,7 +132,7 @@ public record ReviewProgress(
 
   /** An endorser who has sent a decision back has nothing to do until it is made again. */
   public static boolean isActionable(StepStatus step) {
-    return step.state() == State.OPEN
+    return (step.state() == State.OPEN && step.step().doneWith().isEmpty())
         || step.state() == State.WITH_LADDER
         || (step.state() == State.RETURNED && !(step.step() instanceof Step.Endorsement));
   }

@@ -27,6 +27,7 @@ public final class SemanticChecks {
           new OnlyWhoAnsweredCheck(),
           new RequestStepCheck(),
           new StepItemsCheck(),
+          new ReplacementCheck(),
           new AppointingStepCheck(),
           new DeadlineAnchorCheck(),
           new InvalidRecurrenceCheck(),

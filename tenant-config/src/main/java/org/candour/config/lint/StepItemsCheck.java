@@ -50,8 +50,7 @@ final class StepItemsCheck implements SemanticChecks.Check {
     if (!items.replaced().isEmpty() && !items.makesPlan()) {
       return Optional.of(new Conflict(IN_PLACE, "a step that makes no recommendations or actions"));
     }
-    if (step.questions().stream().filter(question -> !items.shows(question)).count()
-        < items.replaced().size()) {
+    if (step.questions().stream().filter(items::replaces).count() < items.replaced().size()) {
       return Optional.of(new Conflict(IN_PLACE, "a question that the step does not ask"));
     }
     Optional<Conflict> inPlan = planConflict(review, items);

@@ -14,6 +14,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Prefill;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.ReleaseKind;
@@ -90,6 +91,11 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
 
   static final KeywordSet<Optional<Prefill>> PREFILLS = prefills();
 
+  static final KeywordSet<Optional<Replacement>> REPLACEMENTS =
+      new KeywordSet<>(Optional.<Replacement>empty())
+          .and(Replacement.RECORD.keyword(), Optional.of(Replacement.RECORD))
+          .and(Replacement.REPORT.keyword(), Optional.of(Replacement.REPORT))
+          .and(Replacement.GUIDANCE.keyword(), Optional.of(Replacement.GUIDANCE));
   static final KeywordSet<Integer> TIMES =
       new KeywordSet<>(1).and("once", 1).and("twice", 2).and("three times", 3);
 

@@ -16,6 +16,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Prefill;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.rule.Rule;
 
 /**
@@ -65,7 +66,14 @@ final class QuestionListParser {
         alternative.map(YamlNode.Text::text),
         prefill(section, field),
         section.flag("newly required", false),
-        document(section, references));
+        document(section, references),
+        replacement(context, section));
+  }
+
+  /** Parses {@code replaced by}, of a question, a confirmation or a duty. */
+  static Optional<Replacement> replacement(FrameworkParseContext context, YamlSection section) {
+    Optional<YamlNode.Text> keyword = section.optionalText("replaced by");
+    return keyword.flatMap(text -> KeywordSet.REPLACEMENTS.of(keyword, context.frameworkErrors()));
   }
 
   /** {@code DocumentCheck} verifies the steps, and that the question takes a document. */

@@ -42,11 +42,15 @@ record RequiredContentParser(FrameworkParseContext context, Rule rule) {
             FieldKind.YES_NO,
             List.of(),
             false);
-    return new PathwayQuestion(
-        field,
-        Optional.of(context.rules().optionalRule(section).orElse(rule)),
-        Set.of(),
-        when,
-        Set.of("yes"));
+    PathwayQuestion question =
+        new PathwayQuestion(
+            field,
+            Optional.of(context.rules().optionalRule(section).orElse(rule)),
+            Set.of(),
+            when,
+            Set.of("yes"));
+    return QuestionListParser.replacement(context, section)
+        .map(question::replacedBy)
+        .orElse(question);
   }
 }

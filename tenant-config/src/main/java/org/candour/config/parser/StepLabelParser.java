@@ -42,7 +42,8 @@ final class StepLabelParser {
         ofReview ? step.optionalText("stage").map(this::stage) : Optional.empty(),
         ofReview ? text(step, "clock") : Optional.empty(),
         ofReview ? text(step, "milestone") : Optional.empty(),
-        ofReview ? text(step, "phase") : Optional.empty());
+        ofReview ? text(step, "phase") : Optional.empty(),
+        step.texts("guidance").stream().map(YamlNode.Text::text).toList());
   }
 
   private static Optional<String> text(YamlSection step, String key) {

@@ -13,6 +13,7 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.MeetingTask;
@@ -117,7 +118,9 @@ final class StepParser {
                 ? section
                     .optionalText("appoints")
                     .map(post -> context.names().check(SymbolKind.POST, post))
-                : Optional.empty());
+                : Optional.empty(),
+            inReview ? section.optionalText("done with").map(steps::check) : Optional.empty(),
+            inReview ? QuestionListParser.replacement(context, section) : Optional.empty());
     return new Step.Obligation(
         section.id(),
         name,
@@ -395,12 +398,19 @@ final class StepParser {
     if (stepMailSettings.reminders().isPresent()) {
       mails.put(section.id(), stepMailSettings);
     }
+    StepGuard guard = new GuardParser(context, steps).guard(section, neededUntil);
     return new Common(
         rule,
-        new GuardParser(context, steps).guard(section, neededUntil),
+        guard,
         new TimeLimitParser(context, steps).limits(section, rule),
         new OwnerParser(context).responsible(section),
-        questions(section, rule, options));
+        questions(section, rule, options).stream()
+            .map(
+                question ->
+                    guard.items().replaces(question)
+                        ? question.replacedBy(Replacement.RECORD)
+                        : question)
+            .toList());
   }
 
   /** Returns the step's questions, followed by its {@code must contain} confirmations. */

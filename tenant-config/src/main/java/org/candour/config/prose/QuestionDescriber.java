@@ -14,6 +14,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -39,6 +40,7 @@ record QuestionDescriber(
   void addTo(ClauseCollector clauses, Rule otherwise) {
     Map<Optional<Rule>, List<PathwayQuestion>> byRule =
         questions.stream()
+            .filter(PathwayQuestion::isAsked)
             .collect(
                 Collectors.groupingBy(
                     PathwayQuestion::rule, LinkedHashMap::new, Collectors.toList()));
@@ -51,6 +53,27 @@ record QuestionDescriber(
                     TOPIC,
                     rule.isPresent() ? "Required:" : "Optional:",
                     pathwayQuestions.stream().map(this::describeQuestion).toList()));
+    for (PathwayQuestion question : questions) {
+      question
+          .replacedBy()
+          .ifPresent(
+              replacement ->
+                  clauses
+                      .forKey("asks")
+                      .addStatement(
+                          question.rule().orElse(otherwise),
+                          TOPIC,
+                          notAsked(replacement),
+                          List.of(describeQuestion(question))));
+    }
+  }
+
+  private static String notAsked(Replacement replacement) {
+    return switch (replacement) {
+      case RECORD -> "Not asked, because the case record answers it:";
+      case REPORT -> "Answered in the report, before it is signed off:";
+      case GUIDANCE -> "Not asked, because guidance is shown instead:";
+    };
   }
 
   private RuleDescription describeQuestion(PathwayQuestion question) {

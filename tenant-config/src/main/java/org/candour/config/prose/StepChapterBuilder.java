@@ -162,6 +162,9 @@ final class StepChapterBuilder {
           "Its date is taken from ");
     }
     StepLabels labels = step.labels();
+    labels
+        .guidance()
+        .forEach(sentence -> clauses.forKey("guidance").addStatement(rule, "Guidance", sentence));
     describe("task", "Shown as", labels.task(), "The task is called ");
     describe("done", "Shown as", labels.done(), "Once completed, it is called ");
     describe(
@@ -255,6 +258,23 @@ final class StepChapterBuilder {
           "When",
           duty.completedBy(MeetingTask.Kind.MINUTES).map(this::stepName),
           "It is completed by confirming the minutes of the meeting for ");
+      describe(
+          "done with",
+          "When",
+          duty.doneWith().map(this::stepName),
+          "It is never a task, because it is completed by the first entry for ");
+      duty.completion()
+          .replacedBy()
+          .ifPresent(
+              replacement ->
+                  clauses
+                      .forKey("replaced by")
+                      .addStatement(
+                          rule,
+                          "When",
+                          "It is not a task, and nothing waits for it. It is replaced by "
+                              + replacement.keyword()
+                              + "."));
       describe(
           "requests",
           "When",

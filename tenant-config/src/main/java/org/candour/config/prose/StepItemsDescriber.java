@@ -43,7 +43,7 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
                         + FrameworkDisplayNames.quoted(question.field().label())
                         + " can be appointed."));
     step.questions().stream()
-        .filter(question -> !items.shows(question))
+        .filter(items::replaces)
         .forEach(
             question ->
                 add(

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.mutation.RuleRegister;
 import org.candour.config.register.RuleEvidence.State;
@@ -36,21 +37,26 @@ final class CoveragePage {
           "Audits",
           "Framework governance and background");
 
+  private static final String STATES = "Enforced | Recorded | Guidance | Background | Remains";
+
   private static final String INTRODUCTION =
       """
       # Coverage of the source documents
 
-      The four bundled frameworks are based on their partnerships' own documents. This page counts the rules in those
-      documents by what Candour does with them.
+      The four bundled frameworks are based on their partnerships' own documents. This page sorts the rules in those
+      documents by what Candour does with them. [`rules.csv`](../src/test/resources/register/rules.csv) says what each rule asks:
+      number 07 in Kent's topic H is `KE-H-07`.
 
-      - **Works:** Candour enforces, calculates, prompts or records what the rule asks, and a named test or example
-        exercises it. Ticking a step counts only if the rule asks for no more than a prompt.
+      - **Enforced:** Candour refuses or flags a breach, or calculates what the rule asks.
+      - **Recorded:** Candour asks for what the rule wants, or takes it from the record, and keeps it. It cannot tell whether
+        an answer is true or good enough.
+      - **Guidance:** Candour shows the rule beside the work, and records nothing about it.
       - **Background:** the rule only informs, so there is nothing to do.
       - **Remains:** Candour does not do all that the rule asks. Each is listed with the reason.
 
-      The build checks that every named test and example exists. Whether it does justice to the rule is a judgement, and the
-      partnerships have not confirmed it. [`evidence.csv`](../src/test/resources/register/evidence.csv) names the tests for each
-      rule. After changing it, run `RuleEvidenceTest` and copy `target/coverage.md` over this page.
+      [`evidence.csv`](../src/test/resources/register/evidence.csv) names the tests of each enforced or recorded rule, and the steps
+      that show each piece of guidance. The build checks that they exist. Whether they do justice to the rule is a judgement, and the
+      partnerships have not confirmed it. After changing that file, run `RuleEvidenceTest` and copy `target/coverage.md` over this page.
 
       """;
 
@@ -71,7 +77,7 @@ final class CoveragePage {
   private String write() {
     List<String> partnerships =
         evidence.stream().map(line -> rule(line).partnership()).distinct().toList();
-    header("Partnership");
+    page.append("| Partnership | Rules | " + STATES + " |\n|---|--:|--:|--:|--:|--:|--:|\n");
     partnerships.forEach(id -> count(name(id), rule -> rule.partnership().equals(id)));
     count("**All**", rule -> true);
     partnerships.forEach(this::section);
@@ -81,10 +87,10 @@ final class CoveragePage {
   private void section(String partnership) {
     Predicate<RuleRegister.Row> own = rule -> rule.partnership().equals(partnership);
     page.append("\n## ").append(name(partnership)).append("\n\n");
-    header("Topic");
+    page.append("| Topic | " + STATES + " |\n|---|---|---|---|---|---|\n");
     for (int i = 0; i < TOPICS.size(); i++) {
       String letter = Character.toString('A' + i);
-      count(letter + ". " + TOPICS.get(i), own.and(rule -> rule.topic().equals(letter)));
+      list(letter + ". " + TOPICS.get(i), own.and(rule -> rule.topic().equals(letter)));
     }
     List<RuleEvidence> remaining =
         lines(own).stream().filter(line -> line.state() == State.REMAINS).toList();
@@ -103,16 +109,25 @@ final class CoveragePage {
     }
   }
 
-  private void header(String first) {
-    page.append("| " + first + " | Rules | Works | Background | Remains |\n");
-    page.append("|---|--:|--:|--:|--:|\n");
-  }
-
-  private void count(String label, Predicate<RuleRegister.Row> included) {
+  private void list(String topic, Predicate<RuleRegister.Row> included) {
     List<RuleEvidence> lines = lines(included);
     if (lines.isEmpty()) {
       return;
     }
+    page.append("| " + topic + " |");
+    for (State state : State.values()) {
+      String numbers =
+          lines.stream()
+              .filter(line -> line.state() == state)
+              .map(line -> line.rule().substring(line.rule().lastIndexOf('-') + 1))
+              .collect(Collectors.joining(" "));
+      page.append(" " + numbers + " |");
+    }
+    page.append('\n');
+  }
+
+  private void count(String label, Predicate<RuleRegister.Row> included) {
+    List<RuleEvidence> lines = lines(included);
     page.append("| " + label + " | " + lines.size() + " |");
     for (State state : State.values()) {
       page.append(" " + lines.stream().filter(line -> line.state() == state).count() + " |");

@@ -11,12 +11,17 @@ import java.util.Objects;
 /**
  * One line of {@code register/evidence.csv}: the state of a source rule in the product.
  *
- * @param detail the tests of a rule that works, separated by spaces, or why a rule remains
+ * @param detail the tests of an enforced or recorded rule, separated by spaces; the steps that show
+ *     guidance, as {@code review/step}; or why a rule remains
  */
 record RuleEvidence(String rule, State state, String detail) {
   enum State {
-    /** A named test or example exercises the rule. */
-    WORKS,
+    /** The product refuses or flags a breach, or calculates what the rule asks. */
+    ENFORCED,
+    /** The product asks for what the rule wants, or infers it, and keeps it without judging it. */
+    RECORDED,
+    /** The product shows the rule beside the work, and records nothing about it. */
+    GUIDANCE,
     /** The rule only informs, so the product has nothing to do. */
     BACKGROUND,
     /** The product does not yet do what the rule asks. */
@@ -51,7 +56,12 @@ record RuleEvidence(String rule, State state, String detail) {
     return names().stream().filter(name -> !name.contains("#")).toList();
   }
 
+  /** Whether the line names tests or examples. */
+  boolean isTested() {
+    return state == State.ENFORCED || state == State.RECORDED;
+  }
+
   private List<String> names() {
-    return state == State.WORKS ? List.of(detail.split(" ", -1)) : List.of();
+    return isTested() ? List.of(detail.split(" ", -1)) : List.of();
   }
 }

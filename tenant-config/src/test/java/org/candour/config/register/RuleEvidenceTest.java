@@ -18,6 +18,7 @@ import org.candour.config.BundledFrameworks;
 import org.candour.config.example.Example;
 import org.candour.config.mutation.RuleRegister;
 import org.candour.config.register.RuleEvidence.State;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,30 @@ class RuleEvidenceTest {
     assertThat(evidence)
         .filteredOn(line -> line.state() == State.BACKGROUND)
         .filteredOn(line -> rules.get(line.rule()).kind() != RuleRegister.Kind.INFORM)
+        .isEmpty();
+  }
+
+  @Test
+  void names_a_step_that_shows_each_rule_that_is_guidance() {
+    Set<String> withGuidance = new HashSet<>();
+    for (PartnershipId id : BundledFrameworks.partnerships()) {
+      for (ReviewType type :
+          BundledFrameworks.framework(id, BundledFrameworks.newestVersion(id)).pathways()) {
+        type.steps().stream()
+            .filter(step -> !step.labels().guidance().isEmpty() && !step.isReplaced())
+            .forEach(step -> withGuidance.add(id.value() + " " + type.id() + "/" + step.id()));
+      }
+    }
+
+    assertThat(evidence)
+        .filteredOn(line -> line.state() == State.GUIDANCE)
+        .filteredOn(
+            line ->
+                !Stream.of(line.detail().split(" ", -1))
+                    .allMatch(
+                        step ->
+                            withGuidance.contains(
+                                rules.get(line.rule()).partnership() + " " + step)))
         .isEmpty();
   }
 

@@ -39,6 +39,6 @@ public record RegistersResponse(List<Summary> registers) implements JsonResponse
         register.mayOpen(),
         register.open(),
         register.total(),
-        type.referral().questions().stream().map(QuestionResponse::of).toList());
+        type.referral().askedQuestions().stream().map(QuestionResponse::of).toList());
   }
 }

@@ -78,7 +78,7 @@ public record ReportResponse(
       return new SectionResponse(
           section.id(),
           section.template().name(),
-          section.template().hint(),
+          section.hint(),
           section.template().optional(),
           Stream.concat(section.leadingTables().stream(), section.trailingTables().stream())
               .map(table -> new TableResponse(table.name(), table.heads(), table.rows()))

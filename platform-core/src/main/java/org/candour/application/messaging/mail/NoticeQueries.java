@@ -115,7 +115,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         named(recipients.without()),
         recipients.others(),
         !duty.answers().isEmpty()
-            || duty.questions().stream().anyMatch(question -> question.rule().isPresent()),
+            || duty.askedQuestions().stream().anyMatch(question -> question.rule().isPresent()),
         sending,
         sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, recipients));
   }

@@ -2,12 +2,14 @@ package org.candour.application.reviews.reports;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.rule.Sentence;
 
 /**
  * One section of a report.
@@ -18,6 +20,7 @@ import org.candour.domain.pathway.ReportTemplate;
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
  * @param edit who saved the text; empty while the section follows the record
  * @param written whether it has text of the report's own, and so answers the questions it covers
+ * @param questions the wording of the questions that its text must answer
  */
 public record ReportSection(
     ReportTemplate.Section template,
@@ -30,7 +33,8 @@ public record ReportSection(
     long revision,
     Optional<ReportView.Act> edit,
     boolean written,
-    List<SectionGap> gaps) {
+    List<SectionGap> gaps,
+    List<String> questions) {
 
   /** The columns of a table of labelled values, which a page shows as a summary list. */
   public static final List<String> DETAIL_COLUMNS = List.of("Item", "Details");
@@ -39,6 +43,16 @@ public record ReportSection(
     leadingTables = List.copyOf(leadingTables);
     trailingTables = List.copyOf(trailingTables);
     gaps = List.copyOf(gaps);
+    questions = List.copyOf(questions);
+  }
+
+  /** Returns the policy's hint, followed by the questions to answer; empty if there are neither. */
+  public Optional<String> hint() {
+    String text =
+        Stream.concat(template.hint().stream(), questions.stream())
+            .map(Sentence::withFullStop)
+            .collect(Collectors.joining(" "));
+    return Optional.of(text).filter(hint -> !hint.isEmpty());
   }
 
   public String id() {

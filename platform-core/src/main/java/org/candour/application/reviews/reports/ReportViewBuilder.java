@@ -127,7 +127,11 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                   .map(value -> status.edits().get(section.id()))
                   .map(entry -> ReportView.Act.of(entry, record.view())),
               content.isWritten(section),
-              gaps.of(section, text)));
+              gaps.of(section, text),
+              content.questions(section).stream()
+                  .map(question -> question.field().label())
+                  .distinct()
+                  .toList()));
     }
     return sections;
   }

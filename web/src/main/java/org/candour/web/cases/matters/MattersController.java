@@ -97,7 +97,8 @@ public class MattersController extends AbstractController {
   public Response open(@PathParam("register") String id, FormData formData) {
     Caller caller = caller();
     ReviewType type = type(caller, id);
-    Map<String, Value> answers = FormAnswers.of(type.referral().questions(), formData).values();
+    Map<String, Value> answers =
+        FormAnswers.of(type.referral().askedQuestions(), formData).values();
     return flow(caller, type)
         .submit(
             formData,
@@ -116,7 +117,7 @@ public class MattersController extends AbstractController {
 
   static FormFlow flow(Caller caller, ReviewType type) {
     return FormFlow.of(form -> page(caller, type, form))
-        .check(data -> FormAnswers.of(type.referral().questions(), data).errors())
+        .check(data -> FormAnswers.of(type.referral().askedQuestions(), data).errors())
         .acceptingPastEvent()
         .refusals(reasons -> reasons.stream().map(reason -> atQuestion(type, reason)).toList());
   }
@@ -128,7 +129,7 @@ public class MattersController extends AbstractController {
             .withBreadcrumbs(
                 business(caller), Link.to(type.matter().orElseThrow().register(), back));
     List<Question> questions =
-        type.referral().questions().stream()
+        type.referral().askedQuestions().stream()
             .map(question -> Question.of(question, form.data(), form.errors()))
             .toList();
     return new FormPage(
@@ -151,7 +152,7 @@ public class MattersController extends AbstractController {
   private static FieldError atQuestion(ReviewType type, Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
-        type.referral().questions().stream()
+        type.referral().askedQuestions().stream()
             .anyMatch(question -> question.field().id().equals(field));
     return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : "");
   }

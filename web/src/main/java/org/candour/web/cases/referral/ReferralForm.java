@@ -96,7 +96,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
             merge().shown(),
             dateWarnings().asked());
     List<Question> questions =
-        type.referral().questions().stream()
+        type.referral().askedQuestions().stream()
             .filter(asked -> !isFamilyQuestion(asked) && !isFact(asked))
             .map(asked -> question(asked, errors))
             .toList();
@@ -196,7 +196,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
       return Question.of(name, fact, Optional.empty(), false, formData, errors).asRequired();
     }
     Optional<PathwayQuestion> asked =
-        type.referral().questions().stream()
+        type.referral().askedQuestions().stream()
             .filter(question -> question.field().id().equals(fact.id()))
             .findFirst();
     return Question.of(
@@ -344,7 +344,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   private List<PathwayQuestion> questions() {
     Facts facts = allFacts();
-    return type.referral().questions().stream()
+    return type.referral().askedQuestions().stream()
         .filter(question -> question.applies("", facts))
         .toList();
   }
@@ -353,7 +353,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   private FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
-        type.referral().questions().stream()
+        type.referral().askedQuestions().stream()
             .anyMatch(question -> question.field().id().equals(field) && !isFact(question));
     if (asked) {
       return FieldError.of(reason, FormAnswers.ANSWER + field);
@@ -387,7 +387,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
             questionAnswers().values()));
     // The form shows conditional questions before it knows whether they apply.
     List<PathwayQuestion> applicable = questions();
-    type.referral().questions().stream()
+    type.referral().askedQuestions().stream()
         .filter(question -> !applicable.contains(question) && !isFact(question))
         .filter(question -> !formData.text(FormAnswers.ANSWER + question.field().id()).isEmpty())
         .forEach(

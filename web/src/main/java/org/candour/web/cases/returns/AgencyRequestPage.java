@@ -61,7 +61,7 @@ public record AgencyRequestPage(
         target.waitsFor(),
         target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),
         target.step().stream()
-            .flatMap(step -> step.step().questions().stream())
+            .flatMap(step -> step.step().askedQuestions().stream())
             .map(question -> question.field().label())
             .toList(),
         groups,

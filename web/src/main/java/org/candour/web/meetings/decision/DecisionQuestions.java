@@ -25,7 +25,6 @@ record DecisionQuestions(DecisionForm form) {
   List<PathwayQuestion> forOutcome(String option) {
     Facts facts = form.view().assessment().facts();
     return form.step().questions().stream()
-        .filter(form.step().items()::shows)
         .filter(question -> question.applies(option, facts))
         .map(question -> question.in(facts))
         .toList();
@@ -35,7 +34,6 @@ record DecisionQuestions(DecisionForm form) {
   List<PathwayQuestion> all() {
     Facts facts = form.view().assessment().facts();
     return form.step().questions().stream()
-        .filter(form.step().items()::shows)
         .filter(
             question ->
                 form.step().options().stream()

@@ -81,7 +81,7 @@ public record ReportEditorPage(
         new SectionEditor.Open(
             id,
             section.heading(),
-            section.template().hint().orElse(""),
+            section.hint().orElse(""),
             section.text(),
             section.revision(),
             section.edit().map(act -> act.name() + ", " + LondonTime.format(act.at())).orElse(""),
