@@ -2462,6 +2462,7 @@ components:
       properties:
         taskName: { description: The name to show while the step is to be done. }
         doneName: { description: The name to show once it is completed. }
+        guidance: { description: What the policy says about how to do the step. }
         kind: { type: string, enum: [obligation, decision, endorsement] }
         noLongerNeeded:
           description: "Whether a decision overtook the step. Its state is then `not-asked`, but it can still be recorded."

@@ -81,7 +81,15 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
 
   /** Returns the number of questions in words; empty if there are none. */
   public String form() {
-    return step.questions().isEmpty() ? "" : questions(step.questions().size());
+    return step.askedQuestions().isEmpty() ? "" : questions(step.askedQuestions().size());
+  }
+
+  /** Says what makes a duty need no work from anyone; empty for any other step. */
+  public String notATask() {
+    if (step instanceof Step.Obligation duty && duty.completion().replacedBy().isPresent()) {
+      return "Replaced by " + duty.completion().replacedBy().get().keyword();
+    }
+    return step.doneWith().map(other -> "Done with " + quoted(other)).orElse("");
   }
 
   /** Says who can refer a case for a review type. */
@@ -93,7 +101,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   /** Counts the case details and questions on a review type's referral form. */
   public static int referralQuestions(ReviewType review) {
     Set<String> ids = new HashSet<>(review.referral().facts());
-    review.referral().questions().forEach(question -> ids.add(question.field().id()));
+    review.referral().askedQuestions().forEach(question -> ids.add(question.field().id()));
     return ids.size();
   }
 

@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     it was not
  * @param setAside the URL where the business unit closes it as opened by mistake; empty if
  *     unavailable
+ * @param guidance the policy's guidance for the work on this page
  */
 public record CaseHeader(
     String reference,
@@ -36,7 +38,8 @@ public record CaseHeader(
     CaseNavigation navigation,
     Mistake mistake,
     String erased,
-    String setAside) {
+    String setAside,
+    List<String> guidance) {
 
   /**
    * The notice that a case was opened by mistake.
@@ -104,7 +107,8 @@ public record CaseHeader(
         CaseNavigation.of(view, activeTab),
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
-        view.canSetAsideNow() ? base + "/set-aside" : "");
+        view.canSetAsideNow() ? base + "/set-aside" : "",
+        StepGuidance.onTab(view, activeTab));
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
@@ -115,7 +119,8 @@ public record CaseHeader(
     String href = base.substring(0, base.lastIndexOf('/')) + Urls.of(mistake.instead());
     Mistake linked =
         new Mistake(mistake.message(), mistake.why(), mistake.instead(), href, mistake.withdraw());
-    return new CaseHeader(reference, title, identity, base, navigation, linked, erased, setAside);
+    return new CaseHeader(
+        reference, title, identity, base, navigation, linked, erased, setAside, guidance);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */

@@ -138,6 +138,7 @@ public record ReviewPanel(
     List<StepRow> later = new ArrayList<>();
     for (StepStatus status : review.steps()) {
       if (status.state() == StepStatus.State.NOT_ASKED
+          || (status.step().doneWith().isPresent() && status.due().isEmpty())
           || concernsOtherCases(review, status, view)) {
         continue;
       }

@@ -33,6 +33,7 @@ public record AgencyRequestPage(
     String step,
     String dueDate,
     List<String> waitsFor,
+    List<String> guidance,
     List<String> asked,
     List<String> returnQuestions,
     List<AgencyOption.Group> groups,
@@ -59,6 +60,7 @@ public record AgencyRequestPage(
         target.stepId(),
         target.dueDate().map(LondonTime::format).orElse(""),
         target.waitsFor(),
+        target.guidance(),
         target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),
         target.step().stream()
             .flatMap(step -> step.step().askedQuestions().stream())

@@ -62,6 +62,13 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
     return step.map(StepStatus::awaited).orElseGet(TreeSet::new);
   }
 
+  /** Returns the guidance of the step that sending the request completes. */
+  List<String> guidance() {
+    return review.openRequestFor(stepId()).stream()
+        .flatMap(status -> status.step().labels().guidance().stream())
+        .toList();
+  }
+
   /** Returns the questions of the step that sending the request completes. */
   List<PathwayQuestion> questions(Facts facts) {
     return review.openRequestFor(stepId()).stream()

@@ -77,6 +77,7 @@ public record ReturnPage(
       List<String> readers,
       String agency,
       List<String> due,
+      List<String> guidance,
       String message) {}
 
   /** Where the page leads. */
@@ -205,6 +206,7 @@ public record ReturnPage(
                     .stream(),
                 Stream.of(view.period().instruction()).filter(text -> !text.isEmpty()))
             .toList(),
+        view.duty().labels().guidance(),
         view.text().orElse(""));
   }
 

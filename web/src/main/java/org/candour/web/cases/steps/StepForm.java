@@ -132,7 +132,8 @@ final class StepForm {
 
   private StepPage.Briefing briefing() {
     Step step = stepStatus.step();
-    List<String> notes = new ArrayList<>(StepCosts.of(view, target.review(), step));
+    List<String> notes = new ArrayList<>(step.labels().guidance());
+    notes.addAll(StepCosts.of(view, target.review(), step));
     notes.addAll(byMembers().explanation());
     return new StepPage.Briefing(
         step.owner().name(),

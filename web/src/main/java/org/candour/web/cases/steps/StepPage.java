@@ -43,8 +43,8 @@ public record StepPage(
   /**
    * What the user should know before they act.
    *
-   * @param notes the quotes or costs behind the step, how a body agrees, and which members have
-   *     agreed to what
+   * @param notes the policy's guidance, the quotes or costs behind the step, how a body agrees, and
+   *     which members have agreed to what
    * @param notAnswered for a decision, the agencies with outstanding returns
    * @param earlier the decisions that this step responds to
    * @param reports the report that this step sends, if any

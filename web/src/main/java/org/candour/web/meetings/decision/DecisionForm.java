@@ -145,6 +145,7 @@ public record DecisionForm(
   private DecisionPage.Background background() {
     return new DecisionPage.Background(
         settles(),
+        review.type().step(step.id()).orElseThrow().labels().guidance(),
         OutstandingReturnsWarning.of(view, item.review()),
         EarlierDecision.answeredBy(view, review, step.id()),
         PlanSummary.of(view, item.review(), step),

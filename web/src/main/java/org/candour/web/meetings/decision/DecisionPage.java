@@ -37,6 +37,7 @@ public record DecisionPage(
    */
   public record Background(
       String settles,
+      List<String> guidance,
       List<String> notAnswered,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,

@@ -94,18 +94,18 @@ record OverviewPageFactory(
               List.of(
                   StepSummary.referrers(type),
                   Integer.toString(StepSummary.referralQuestions(type)),
-                  required(type.referral().questions()))));
+                  required(type.referral().askedQuestions()))));
     }
     for (Step step : PathwayLayout.of(type).steps()) {
       StepSummary summary = new StepSummary(framework, type, step);
-      if (review.isPresent() || !step.questions().isEmpty()) {
+      if (review.isPresent() || !step.askedQuestions().isEmpty()) {
         lines.add(
             new Line(
                 Link.to(summary.name(), builder(path(type, step) + ".asks")),
                 List.of(
                     summary.owner(),
-                    Integer.toString(step.questions().size()),
-                    required(step.questions()))));
+                    Integer.toString(step.askedQuestions().size()),
+                    required(step.askedQuestions()))));
       }
     }
     return lines;

@@ -43,8 +43,10 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     }
     List<PathwayQuestion> questions =
         referral
-            ? review.referral().questions()
-            : stepAt(PolicyPath.of(path).parent().text()).map(Step::questions).orElse(List.of());
+            ? review.referral().askedQuestions()
+            : stepAt(PolicyPath.of(path).parent().text())
+                .map(Step::askedQuestions)
+                .orElse(List.of());
     Set<String> details = referral ? review.referral().facts() : Set.of();
     Stream<Question> facts =
         framework.facts().values().stream()
@@ -136,7 +138,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     rows.add(
         new SummaryRow(
             "Form",
-            step.questions().isEmpty() ? "No questions" : summary.form(),
+            step.askedQuestions().isEmpty() ? "No questions" : summary.form(),
             draft.builderUrl(path + ".asks")));
     if (!PathwayGraph.outcomes(step).isEmpty()) {
       String outcomesKey = step instanceof Step.Endorsement ? ".outcomes" : ".answers";

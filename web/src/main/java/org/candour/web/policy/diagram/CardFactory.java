@@ -146,6 +146,7 @@ record CardFactory(
 
   private static Map<String, String> facts(StepSummary summary, boolean statesOrder) {
     Map<String, String> facts = new LinkedHashMap<>();
+    facts.put("Not a task", summary.notATask());
     facts.put("Who", summary.owner());
     facts.put("Deadline", summary.deadline());
     facts.put("Quorum", summary.quorum());
