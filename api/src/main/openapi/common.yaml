@@ -601,6 +601,8 @@ components:
             - return-proposal-answered
             - return-restricted
             - invitee-joined
+            - case-linked
+            - case-unlinked
             - notice-sent
             - recommended
             - action-agreed

@@ -18,6 +18,7 @@ import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.letters.LetterService;
+import org.candour.application.cases.links.CaseLinkService;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.shared.SharedNoteService;
@@ -296,6 +297,11 @@ public class Casework {
   @Produces
   public CommissionService commissions() {
     return new CommissionService(runner, queries);
+  }
+
+  @Produces
+  public CaseLinkService caseLinks() {
+    return new CaseLinkService(runner, queries);
   }
 
   @Produces

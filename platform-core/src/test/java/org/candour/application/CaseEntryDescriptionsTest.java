@@ -28,6 +28,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -206,6 +207,8 @@ class CaseEntryDescriptionsTest {
       111 Restrictions on a return set | Northshire Police: 1 answer and 1 file restricted.
       112 Invited contact for Northshire Police joined: Mo Field
       113 Report redirected to Mo Field for sign-off
+      114 Linked to case NO-2026-0002 | Same family.
+      115 Unlinked from case NO-2026-0002
       """;
 
   private static List<JournalEvent> events() {
@@ -373,7 +376,9 @@ class CaseEntryDescriptionsTest {
         new ReturnEvent.ReturnProposalAnswered("r1", "returns", "police", 4, true, Map.of()),
         new ReturnEvent.ReturnRestricted("r1", "returns", "police", Set.of("fact"), Set.of(4L)),
         new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
-        new ReportEvent.ReportRedirected("r1", MO, 2, REASON));
+        new ReportEvent.ReportRedirected("r1", MO, 2, REASON),
+        new CaseLinkEvent.CaseLinked("NO-2026-0002", CaseLinkEvent.Relation.SAME_FAMILY),
+        new CaseLinkEvent.CaseUnlinked("NO-2026-0002"));
   }
 
   private static Sitting sitting() {

@@ -17,6 +17,7 @@ import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.NewMeetingCommand;
@@ -30,6 +31,7 @@ import org.candour.application.work.worklist.ChangeCursor;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Reason;
@@ -88,6 +90,18 @@ class MattersTest {
         .contains("MK-2026-")
         .doesNotContain("RISK-");
     assertThat(row(MANAGER, risk.reference()).title()).isEqualTo("Zeppelin shortage");
+  }
+
+  @Test
+  void cannot_be_linked_to_a_case() {
+    String risk = done(openRisk(CHAIR, Map.of())).reference();
+    String aCase = casework.lists().cases(MANAGER, "", 1).rows().get(0).reference();
+    CaseLinkCommand link = new CaseLinkCommand.LinkCase(risk, CaseLinkEvent.Relation.OTHER);
+
+    assertThat(refusal(casework.caseLinks().execute(MANAGER, aCase, link, NOW)))
+        .contains("Only cases can be linked");
+    assertThat(casework.caseLinks().view(MANAGER, aCase).orElseThrow().cases())
+        .noneMatch(linked -> linked.reference().equals(risk));
   }
 
   @Test
@@ -440,9 +454,9 @@ class MattersTest {
     return DemoScriptRunner.requireSuccess(outcome);
   }
 
-  private static String refusal(Outcome<CaseView> outcome) {
+  private static String refusal(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<CaseView>) outcome)
+    return ((Outcome.Refused<?>) outcome)
         .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 

@@ -70,7 +70,7 @@ public record CaseViewBuilder(RequestContext request) {
         framework(assessment),
         request.data().history(),
         assessment,
-        visible.journal(),
+        new VisibleLinks(request).addTo(visible, caseFile.journal()),
         visible.toDeclare().isEmpty()
             ? links(id).stream().filter(link -> isSeen(link, visible)).toList()
             : List.of(),

@@ -22,6 +22,7 @@ public sealed interface JournalEvent
         AuditEvent,
         BusinessEvent,
         CalendarEvent,
+        CaseLinkEvent,
         CaseMigrationEvent,
         CommentEvent,
         CommissionEvent,

@@ -61,6 +61,8 @@ public enum Audience {
    * The business unit and the scrutineer, because its existence says that a text matched a case.
    */
   CONFIRMATION,
+  /** Full readers of both this case and the one that it names, which the application decides. */
+  BOTH_CASES,
   /** Only its author: a scrutineer's drafts and diary. */
   AUTHOR,
   /** Everyone in the partnership. Any free text is for the body's members and the auditors. */

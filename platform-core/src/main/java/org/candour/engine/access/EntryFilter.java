@@ -20,6 +20,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
@@ -82,15 +83,18 @@ final class EntryFilter {
     this.shared = shared;
     for (int index = 0; index < journal.size(); index++) {
       JournalEntry entry = journal.get(index);
-      Disclosure disclosure =
-          reader.wrote(entry) || reader.isSharedWith(entry)
-              ? Disclosure.WHOLE
-              : disclosure(journal, index);
+      Disclosure disclosure = isOwnOrShared(entry) ? Disclosure.WHOLE : disclosure(journal, index);
       disclosed.put(entry.sequence(), disclosure);
       if (disclosure != Disclosure.HIDDEN) {
         visible.add(disclosure == Disclosure.WHOLE ? entry : redacted(entry));
       }
     }
+  }
+
+  /** Whoever linked two cases may since have lost access to the other. */
+  private boolean isOwnOrShared(JournalEntry entry) {
+    return !(entry.event() instanceof CaseLinkEvent)
+        && (reader.wrote(entry) || reader.isSharedWith(entry));
   }
 
   List<JournalEntry> visible() {
@@ -143,7 +147,7 @@ final class EntryFilter {
       case CONFLICT_MANAGERS, RETENTION_MANAGERS ->
           reasonFor(reader.inBusinessUnit(), reads, event);
       case CONFIRMATION -> Disclosure.wholeIf(reader.audits());
-      case AUTHOR -> Disclosure.HIDDEN;
+      case AUTHOR, BOTH_CASES -> Disclosure.HIDDEN;
       case AUDITORS -> reasonFor(reader.audits(), reads, event);
       case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
     };

@@ -9,6 +9,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -143,6 +144,8 @@ public final class CaseEventValidator {
       new LearningValidator(context, caseFile, readership, result).validate(learningEvent);
     } else if (event instanceof AuditEvent auditEvent) {
       AuditValidator.validate(auditEvent, context, caseFile, result);
+    } else if (event instanceof CaseLinkEvent linkEvent) {
+      CaseLinkValidator.validate(linkEvent, context, caseFile, result);
     } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {

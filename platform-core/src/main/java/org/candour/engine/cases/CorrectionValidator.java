@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
@@ -130,6 +131,11 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
               .withRemedy("Lift the legal hold, or place a new one."));
+      return;
+    }
+    if (event instanceof CaseLinkEvent) {
+      result.addViolation(
+          Reason.integrity("place", "That entry cannot be corrected in the history."));
       return;
     }
     if (event instanceof AuditEvent) {

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -48,7 +49,9 @@ final class MistakenCaseValidator {
     return false;
   }
 
-  /** Corrections, erasure, retention, access changes and scrutiny always remain possible. */
+  /**
+   * Corrections, erasure, retention, unlinking, access changes and scrutiny always remain possible.
+   */
   static boolean isStillAllowed(JournalEvent event) {
     return event instanceof Corrected
         || event instanceof ValuesErased
@@ -58,6 +61,7 @@ final class MistakenCaseValidator {
         || event instanceof AttendanceCorrected
         || event instanceof ScrutinyNoted
         || event instanceof ChallengeAnswered
+        || event instanceof CaseLinkEvent.CaseUnlinked
         || event instanceof AccessEvent;
   }
 

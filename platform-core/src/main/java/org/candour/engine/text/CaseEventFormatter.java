@@ -4,6 +4,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -73,6 +74,12 @@ final class CaseEventFormatter {
     }
     if (event instanceof DisclosureEvent) {
       return EntryText.of("Possible personal details confirmed for sharing");
+    }
+    if (event instanceof CaseLinkEvent.CaseLinked linked) {
+      return EntryText.of("Linked to case " + linked.reference(), linked.reason().label() + ".");
+    }
+    if (event instanceof CaseLinkEvent.CaseUnlinked unlinked) {
+      return EntryText.of("Unlinked from case " + unlinked.reference());
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
@@ -60,6 +61,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
 
   private boolean isCorrectableKind() {
     return !NOTHING_TO_CORRECT.contains(entry.event().getClass())
+        && !(entry.event() instanceof CaseLinkEvent)
         && !(entry.event() instanceof FamilyEvent)
         && !(entry.event() instanceof ScrutinyAuditEvent)
         && !(entry.event() instanceof AuditEvent)

@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.links.LinkedCase;
 import org.candour.web.common.OptionCard;
 
 /** View model of the Manage case tab: the administrative tasks that the user may carry out. */
@@ -40,6 +41,13 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
               "Open another review",
               "Start a different type of review about the same person.",
               base + "/reviews/open"));
+    }
+    if (LinkedCase.canUnlink(view)) {
+      options.add(
+          new OptionCard(
+              "Link related cases",
+              "Link or unlink a case about the same family, incident or setting.",
+              base + "/links"));
     }
     if (view.caller().canErase()) {
       options.add(

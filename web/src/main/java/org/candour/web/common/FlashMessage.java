@@ -110,6 +110,8 @@ public enum FlashMessage {
   NOTED("Private note saved. Only you can see it."),
   NOTE_GONE("Private note deleted."),
   FORM_UNAVAILABLE("Nothing was saved, because that form is no longer available to you."),
+  CASES_LINKED("The cases have been linked."),
+  CASES_UNLINKED("The cases are no longer linked."),
   CANDIDATE_RECORDED("The candidate has been added."),
   REVIEWER_APPOINTED("The reviewer has been appointed, to this review only."),
   REVIEWER_REMOVED("The appointment has ended, and with it their access to this review."),

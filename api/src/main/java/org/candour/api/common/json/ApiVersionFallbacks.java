@@ -12,6 +12,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -285,6 +286,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   CommentEvent.CommentAnswered.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CaseLinkEvent.CaseLinked.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CaseLinkEvent.CaseUnlinked.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(
                   DisclosureEvent.MatchesConfirmed.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),

@@ -18,6 +18,7 @@ public sealed interface Command
         AuditCommand,
         CalendarCommand,
         CaseCommand,
+        CaseLinkCommand,
         CaseMigrationCommand,
         CommentCommand,
         CommissionCommand,

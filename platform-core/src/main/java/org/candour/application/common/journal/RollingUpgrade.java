@@ -8,6 +8,7 @@ import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -26,6 +27,8 @@ public final class RollingUpgrade {
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
       Set.of(
           DisclosureEvent.MatchesConfirmed.class,
+          CaseLinkEvent.CaseLinked.class,
+          CaseLinkEvent.CaseUnlinked.class,
           BusinessEvent.MeetingSubmitted.class,
           ReportEvent.ReportRedirected.class,
           AccessEvent.InviteeJoined.class,

@@ -75,6 +75,7 @@ import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.CalendarEvent.DaysAnswered;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -424,6 +425,8 @@ class JournalFormatTest {
         new ReturnEvent.ReturnRestricted(
             "review-1", "returns", "police", Set.of("fact"), Set.of(4L)),
         new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
+        new CaseLinkEvent.CaseLinked("NO-2026-0002", CaseLinkEvent.Relation.SAME_FAMILY),
+        new CaseLinkEvent.CaseUnlinked("NO-2026-0002"),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
         new InvitationEvent.PersonInvited(new PersonId("invited 1")),

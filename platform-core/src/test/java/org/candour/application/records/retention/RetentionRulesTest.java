@@ -28,9 +28,11 @@ import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.links.CaseLinkService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
@@ -62,6 +64,7 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
@@ -245,6 +248,24 @@ class RetentionRulesTest {
     assertEquals(List.of(), next.past());
     assertEquals(
         List.of("It was erased on 3 February 2028."), refused(next.does(otherCase, ERASE)));
+  }
+
+  @Test
+  void once_erased_leaves_no_link_to_it_and_takes_no_new_one(TestStore db) {
+    RetainedRecordId.Case erased = ended(db);
+    Unit unit = Unit.on(db, PAST);
+    String live = unit.refers().reference();
+    CaseLinkService links = unit.casework().caseLinks();
+    CaseLinkCommand link =
+        new CaseLinkCommand.LinkCase(erased.reference(), CaseLinkEvent.Relation.OTHER);
+    done(links.execute(unit.user(), live, link, CommandOptions.now()));
+    done(unit.does(erased, ERASE));
+
+    assertEquals(List.of(), links.view(unit.user(), live).orElseThrow().cases());
+    assertEquals(List.of(), links.view(unit.user(), erased.reference()).orElseThrow().cases());
+    assertEquals(
+        List.of("Case " + erased.reference() + " has been erased."),
+        refused(links.execute(unit.user(), live, link, CommandOptions.now())));
   }
 
   @Test

@@ -46,7 +46,7 @@ public class AttentionLinks {
     return Stream.of(
             referredTexts(caller, attention.referredTexts()),
             approvals(caller, pending, attention.approvals()),
-            recordsToCheck(caller, pending),
+            meetingRecords(caller, pending, false),
             accessRequests(caller, pending),
             accounts(caller, attention.accounts()),
             attention.learning().stream().map(SharedLearningLine::task).toList(),
@@ -60,7 +60,7 @@ public class AttentionLinks {
   }
 
   /** Returns the policy changes, minutes, meeting records and returns that await approval. */
-  static List<Link> approvals(
+  private static List<Link> approvals(
       Caller caller, HomeView.Pending pending, Attention.Approvals documents) {
     return Stream.of(
             policyVersion(caller, pending),
@@ -84,21 +84,11 @@ public class AttentionLinks {
         .toList();
   }
 
-  /** Checking a record that already counts is optional, so several such records share one link. */
-  private static List<Link> recordsToCheck(Caller caller, HomeView.Pending pending) {
-    List<Link> records = meetingRecords(caller, pending, false);
-    return records.size() < 2
-        ? records
-        : List.of(
-            Link.to(
-                "Check " + records.size() + " records of meetings that you attended",
-                Urls.of("p", caller.user().partnership().value(), "approvals")));
-  }
-
   /**
    * Links to the meeting records that count only once confirmed, or to those that already count.
    */
-  static List<Link> meetingRecords(Caller caller, HomeView.Pending pending, boolean waiting) {
+  private static List<Link> meetingRecords(
+      Caller caller, HomeView.Pending pending, boolean waiting) {
     return pending.records().stream()
         .filter(record -> record.waits() == waiting)
         .map(

@@ -1,0 +1,59 @@
+package org.candour.api.cases.links;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.WireCodes;
+import org.candour.application.cases.links.CaseLinkService;
+import org.candour.application.common.command.CaseLinkCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.journal.CaseLinkEvent;
+
+/** REST endpoint for the links between a case and related cases. */
+@Path("partnerships/{partnership}/cases/{reference}/links")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class CaseLinksResource extends AbstractResource {
+  @Inject CaseLinkService caseLinkService;
+
+  @GET
+  public CaseLinksResponse list() {
+    return CaseLinksResponse.of(
+        caseLinkService.view(caller().user(), reference).orElseThrow(NotFoundException::new));
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response change(JsonRequest json) {
+    TenantUser user = caller().user();
+    boolean links = json.oneOf("do", Map.of("link", true, "unlink", false), true);
+    String other = json.text("reference");
+    CaseLinkCommand command =
+        links
+            ? new CaseLinkCommand.LinkCase(
+                other,
+                json.oneOf(
+                    "reason",
+                    WireCodes.all(CaseLinkEvent.Relation.class),
+                    CaseLinkEvent.Relation.OTHER))
+            : new CaseLinkCommand.UnlinkCase(other);
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        caseLinkService.execute(user, reference, command, options),
+        Response.Status.OK,
+        CaseLinksResponse::of);
+  }
+}
