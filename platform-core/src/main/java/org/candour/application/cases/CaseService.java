@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseSubmission.Receipt;
 import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
@@ -39,12 +40,21 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
   /** Makes a referral, which creates a case with its first review. */
   public Outcome<CaseView> refer(
       TenantUser user, ReferralCommand.Refer command, CommandOptions options) {
+    return refer(user, command, List.of(), options);
+  }
+
+  /** Makes a referral and links the new case to others, or does neither. */
+  public Outcome<CaseView> refer(
+      TenantUser user,
+      ReferralCommand.Refer command,
+      List<CaseLinkCommand.LinkCase> links,
+      CommandOptions options) {
     return runner.write(
         user,
         command,
         options,
         Optional.empty(),
-        context -> create(context, command),
+        context -> new CaseLinkHandler(context.request()).linkNew(create(context, command), links),
         reference -> view(user, reference));
   }
 

@@ -86,6 +86,12 @@ public record VisibleTask(Task task, boolean own) {
                         Comparator.comparing(shown -> shown.task().timing().from().orElseThrow())));
   }
 
+  /** Returns {@link #next} among the tasks that concern one review. */
+  public static Optional<Task> nextIn(String review, List<VisibleTask> tasks, Instant now) {
+    return next(tasks.stream().filter(shown -> shown.task().concerns(review)).toList(), now)
+        .map(VisibleTask::task);
+  }
+
   /** Whether the reader should do it now. */
   public boolean isToDo(Instant now) {
     return own && task.isCurrent(now);

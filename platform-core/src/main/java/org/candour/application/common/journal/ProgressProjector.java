@@ -18,6 +18,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -55,8 +56,7 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         tasks);
   }
 
-  private static ReviewProgressRow row(
-      ReviewStatus review, ReviewProgress progress, List<Task> tasks) {
+  private ReviewProgressRow row(ReviewStatus review, ReviewProgress progress, List<Task> tasks) {
     Phase phase = phase(review, progress);
     Optional<ClockSnapshot> clock = progress.clock().map(ClockSnapshot::of);
     Optional<StepStatus> returns = latestRequest(review, progress);
@@ -78,7 +78,8 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         returns.map(step -> step.byAgency().size()).orElse(0),
         clock.map(ProgressProjector::fit),
         ReviewTimeliness.of(review, progress),
-        fit(progress.phase().orElse("")));
+        fit(progress.phase().orElse("")),
+        NationalDeadline.of(review, assessment).map(NationalDeadline::due));
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {

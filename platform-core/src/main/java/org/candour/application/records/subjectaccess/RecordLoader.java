@@ -30,6 +30,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -64,6 +65,9 @@ record RecordLoader(RequestContext request) {
     List<String> names = new ArrayList<>();
     CaseEntryFormatter formatter = view.formatter();
     for (JournalEntry entry : view.history()) {
+      if (entry.event() instanceof CaseLinkEvent) {
+        continue; // whoever receives the bundle cannot open the other case
+      }
       List<Passage> answers = new ArrayList<>();
       for (Field field : formatter.fields(entry)) {
         Value value = entry.event().answers().getOrDefault(field.id(), new Value.Nil());

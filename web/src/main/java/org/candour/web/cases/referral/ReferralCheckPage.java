@@ -2,6 +2,7 @@ package org.candour.web.cases.referral;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.form.Option;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.common.form.AnswerLine;
 
@@ -34,5 +35,9 @@ public record ReferralCheckPage(
 
   /** An earlier referral that seems to concern the same person or family. */
   public record EarlierReferral(
-      String reference, String href, String when, boolean sharesRelative) {}
+      String reference,
+      String href,
+      String when,
+      boolean sharesRelative,
+      List<Option> linkReasons) {}
 }

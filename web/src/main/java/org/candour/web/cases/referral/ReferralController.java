@@ -25,6 +25,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
@@ -82,6 +83,7 @@ public class ReferralController extends AbstractController {
                 caseService.refer(
                     user(),
                     form.command(),
+                    CaseLinkControls.inReferral(formData),
                     ReferralDeduplicator.withContentKey(options, formData, type, sentAt)),
             created ->
                 ReferralForm.confirmation(
@@ -97,6 +99,7 @@ public class ReferralController extends AbstractController {
             .withBreadcrumbs(Link.to("Refer a case", url(caller)));
     LocalDate today = LondonTime.dayOf(clock.instant());
     return form.flow(layout, url(caller), () -> warnings(form))
+        .check(CaseLinkControls::errorsInReferral)
         .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()));
   }
 
@@ -122,7 +125,8 @@ public class ReferralController extends AbstractController {
                     row.reference(),
                     CaseHeader.url(caller, row.reference()),
                     LondonTime.format(row.received().day()),
-                    row.found().equals(Optional.of(ListRows.Found.byRelative()))))
+                    row.found().equals(Optional.of(ListRows.Found.byRelative())),
+                    CaseLinkControls.reasons(caller)))
         .toList();
   }
 
