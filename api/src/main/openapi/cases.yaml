@@ -432,6 +432,48 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Paper" }
         "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/links:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listCaseLinks
+      tags: [cases]
+      summary: List the cases that are linked to a case
+      description: >
+        A link is listed only for a client that reads both cases in full, and only until either is erased.
+      responses:
+        "200":
+          description: The links, oldest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseLinks" }
+    post:
+      operationId: changeCaseLink
+      tags: [cases]
+      summary: Link or unlink a related case
+      description: >
+        For the business unit. The change is an entry in both cases. A link gives nobody access.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/CaseLinkChange" }
+            example: { do: link, reference: KE-2026-0002, reason: same-family }
+      responses:
+        "200":
+          description: The updated links.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseLinks" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -2446,7 +2488,7 @@ components:
         day: { description: "The step's planned date, or else its due date." }
     ProgressTask:
       x-record: org.candour.api.cases.ProgressResponse$NextTaskResponse
-      description: "The most urgent step that can be done now, regardless of its owner."
+      description: "The task that Home and the case page name: the caller's most urgent, or else the one that the review is waiting for. `step` is the id of its step or, for work on a document, of that document or section."
     Closed:
       x-record: org.candour.api.cases.ReviewResponse$ClosedResponse
       description: "The step that ended a review, and its outcome. It may be the last step; if a step is open again, the review continues."
@@ -2564,6 +2606,34 @@ components:
         earlier: { description: "Earlier versions, newest first." }
     DeclarationNames:
       x-record: org.candour.api.cases.DeclarationResponse
+    CaseLinks:
+      x-record: org.candour.api.cases.links.CaseLinksResponse
+    CaseLink:
+      x-record: org.candour.api.cases.links.CaseLinksResponse$LinkResponse
+    CaseLinkChange:
+      oneOf:
+        - $ref: "#/components/schemas/LinkCase"
+        - $ref: "#/components/schemas/UnlinkCase"
+      discriminator:
+        propertyName: do
+        mapping:
+          link: "#/components/schemas/LinkCase"
+          unlink: "#/components/schemas/UnlinkCase"
+    LinkCase:
+      type: object
+      required: [do, reference, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [link] }
+        reference: { type: string, maxLength: 200, description: The other case. }
+        reason: { type: string, enum: [same-family, same-incident, same-setting, other] }
+    UnlinkCase:
+      type: object
+      required: [do, reference]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [unlink] }
+        reference: { type: string, maxLength: 200, description: The other case. }
     SharedNotes:
       x-record: org.candour.api.cases.notes.SharedNotesResponse
     SharedNote:

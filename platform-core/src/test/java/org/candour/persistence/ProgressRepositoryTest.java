@@ -62,7 +62,8 @@ class ProgressRepositoryTest {
             new ClockSnapshot(
                 "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
         Optional.of(new ReviewTimeliness(DAY, true)),
-        "Phase");
+        "Phase",
+        Optional.of(DAY));
   }
 
   private static Task task(String step, String owes, Kind kind, Optional<Instant> due) {

@@ -6,11 +6,12 @@ import java.util.Optional;
 import org.candour.api.common.view.DueResponse;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
-import org.candour.engine.assessment.StepDeadline;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.Task;
 
 /**
  * A review's progress, as the case page shows it.
@@ -18,7 +19,7 @@ import org.candour.engine.progress.StatutoryClock;
  * @param stages the stages in order; empty if the review has none
  * @param outcome the decision on what follows the referral
  * @param clock the statutory clock that is running
- * @param nextTask the most urgent step that can be done now, regardless of its owner
+ * @param nextTask the reader's most urgent task, or else the one that the review is waiting for
  */
 public record ProgressResponse(
     List<StageResponse> stages,
@@ -54,22 +55,18 @@ public record ProgressResponse(
   /** A step's planned or due date on the clock. */
   public record MilestoneResponse(String step, String label, LocalDate day, boolean done) {}
 
-  /** A step that can be done now. */
+  /** A task, named as on the home page. */
   public record NextTaskResponse(String step, String name, Optional<LocalDate> due) {}
 
-  static ProgressResponse of(ReviewProgress progress) {
+  static ProgressResponse of(ReviewProgress progress, Optional<Task> next) {
     return new ProgressResponse(
         progress.stages().stream().map(ProgressResponse::stage).toList(),
         progress.outcome().map(ProgressResponse::outcome),
         progress.clock().map(ProgressResponse::clock),
-        progress
-            .nextTask()
-            .map(
-                task ->
-                    new NextTaskResponse(
-                        task.status().step().id(),
-                        task.name(),
-                        task.deadline().flatMap(StepDeadline::day))),
+        next.map(
+            task ->
+                new NextTaskResponse(
+                    task.step(), task.name(), task.dueBefore().map(LondonTime::lastDay))),
         progress.phase());
   }
 

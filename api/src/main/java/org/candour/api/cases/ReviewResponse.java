@@ -13,6 +13,7 @@ import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.VisibleTask;
 
 /**
  * A review within a case: its criteria tests with their sub-conditions, its steps and the possible
@@ -91,7 +92,10 @@ public record ReviewResponse(
         ReasonResponse.all(review.prohibited()),
         view.nationalDeadline(review).map(NationalDeadlineResponse::of),
         view.reads(review.review()) && view.toDeclare().isEmpty()
-            ? Optional.of(ProgressResponse.of(ReviewProgress.of(review, view.assessment().about())))
+            ? Optional.of(
+                ProgressResponse.of(
+                    ReviewProgress.of(review, view.assessment().about()),
+                    VisibleTask.nextIn(review.review(), view.tasks(), view.assessment().about())))
             : Optional.empty());
   }
 }

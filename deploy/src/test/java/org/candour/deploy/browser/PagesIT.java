@@ -43,7 +43,6 @@ class PagesIT extends BrowserTest {
                 "/work",
                 "/work?whose=all",
                 "/account",
-                "/approvals",
                 "/cases",
                 "/meetings",
                 "/meetings/call",

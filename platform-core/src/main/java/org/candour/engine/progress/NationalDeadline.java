@@ -32,6 +32,10 @@ import org.candour.engine.assessment.StepStatus;
 public record NationalDeadline(
     LocalDate due, LocalDate localDue, int workingDays, LocalDate start, Start countedFrom) {
 
+  /** What to do about the two dates. */
+  public static final String ADVICE =
+      "Set the return date and book the meeting to meet the earlier date, or ask the Panel today to agree the later one. Tasks and reminders follow your policy’s date.";
+
   private static final Pattern PANEL =
       Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
 
@@ -123,7 +127,7 @@ public record NationalDeadline(
             .anyMatch(DeadlineAnchor.FactDate.class::isInstance);
   }
 
-  /** Gives both dates, and how the national one is counted. */
+  /** Gives both dates, how the national one is counted, and what to do. */
   public String message() {
     return "The national Panel may expect the report by "
         + LondonTime.format(due)
@@ -135,6 +139,7 @@ public record NationalDeadline(
         + LondonTime.format(start)
         + ". Your policy’s due date is "
         + LondonTime.format(localDue)
-        + ".";
+        + ". "
+        + ADVICE;
   }
 }

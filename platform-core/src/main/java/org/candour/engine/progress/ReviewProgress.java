@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 
@@ -18,7 +17,6 @@ import org.candour.engine.assessment.StepStatus.State;
  * @param stages the stages in order; empty if the framework names none and has no decision
  * @param outcome the decision on what follows the referral, once it has been made
  * @param clock the statutory clock that is running, if any
- * @param tasks the steps that can be done now, most urgent first
  * @param phase the framework's name for what the review has become; empty until a step with a phase
  *     opens, and once nothing is outstanding
  */
@@ -26,11 +24,9 @@ public record ReviewProgress(
     List<ReviewStage> stages,
     Optional<ReviewOutcome> outcome,
     Optional<StatutoryClock> clock,
-    List<Task> tasks,
     Optional<String> phase) {
   public ReviewProgress {
     stages = List.copyOf(stages);
-    tasks = List.copyOf(tasks);
   }
 
   /** Summarises a review as it is at {@code now}. */
@@ -38,11 +34,7 @@ public record ReviewProgress(
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
     List<ReviewStage> stages = new StageCalculator(review, outcome).stages();
     return new ReviewProgress(
-        stages,
-        outcome,
-        new ClockSelector(review, now).running(),
-        tasks(review, stages),
-        phase(review, stages));
+        stages, outcome, new ClockSelector(review, now).running(), phase(review, stages));
   }
 
   /** Returns the {@link #phase} alone, which costs less than the whole summary. */
@@ -92,44 +84,6 @@ public record ReviewProgress(
     return stages.stream().anyMatch(stage -> stage.contains(step.step().id()));
   }
 
-  /** Returns the most urgent step that can be done now, regardless of its owner. */
-  public Optional<Task> nextTask() {
-    return tasks.stream().findFirst();
-  }
-
-  /**
-   * A step that can be done now.
-   *
-   * @param deadline its earliest outstanding deadline; empty if it has no due date
-   */
-  public record Task(StepStatus status, Optional<StepDeadline> deadline) {
-    public String name() {
-      return status.state() == State.WITH_LADDER
-          ? "Settle the disagreement"
-          : status.step().taskName();
-    }
-
-    public boolean isOverdue() {
-      return deadline.filter(due -> due.state() == StepDeadline.State.OVERDUE).isPresent();
-    }
-
-    private Instant dueBefore() {
-      return deadline.flatMap(StepDeadline::dueBefore).orElse(Instant.MAX);
-    }
-  }
-
-  /** Overdue tasks come first, then those of the earliest stage, then those due soonest. */
-  private static List<Task> tasks(ReviewStatus review, List<ReviewStage> stages) {
-    return review.steps().stream()
-        .filter(ReviewProgress::isActionable)
-        .map(step -> new Task(step, earliestDeadline(step)))
-        .sorted(
-            Comparator.comparing((Task task) -> !task.isOverdue())
-                .thenComparingInt(task -> stageIndex(task.status().step().id(), stages))
-                .thenComparing(Task::dueBefore))
-        .toList();
-  }
-
   /** An endorser who has sent a decision back has nothing to do until it is made again. */
   public static boolean isActionable(StepStatus step) {
     return step.state() == State.OPEN
@@ -137,21 +91,11 @@ public record ReviewProgress(
         || (step.state() == State.RETURNED && !(step.step() instanceof Step.Endorsement));
   }
 
-  private static Optional<StepDeadline> earliestDeadline(StepStatus step) {
-    return step.due().stream()
-        .filter(due -> due.isOpen() && due.dueBefore().isPresent())
-        .min(StepDeadline.SOONEST);
-  }
-
   /**
    * Returns a step's stage. One with no stage, or left over from an earlier one, ranks with the
    * current stage.
    */
   public int stageIndex(String step) {
-    return stageIndex(step, stages);
-  }
-
-  private static int stageIndex(String step, List<ReviewStage> stages) {
     int index = 0;
     for (int i = 0; i < stages.size(); i++) {
       ReviewStage stage = stages.get(i);

@@ -44,7 +44,8 @@ final class ProgressColumns {
           "clock_counts_closures",
           "concluded_on",
           "concluded_on_time",
-          "phase_name");
+          "phase_name",
+          "national_due");
 
   private ProgressColumns() {}
 
@@ -82,7 +83,8 @@ final class ProgressColumns {
         clock.map(ClockSnapshot::countsClosures).orElse(null),
         row.timeliness().map(ReviewTimeliness::concluded).orElse(null),
         row.timeliness().map(ReviewTimeliness::onTime).orElse(null),
-        row.phaseName());
+        row.phaseName(),
+        row.nationalDue().orElse(null));
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -110,7 +112,8 @@ final class ProgressColumns {
         concluded == null
             ? Optional.empty()
             : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))),
-        row.getString("phase_name"));
+        row.getString("phase_name"),
+        Optional.ofNullable(row.getObject("national_due", LocalDate.class)));
   }
 
   private static Optional<ClockSnapshot> clock(ResultSet row) throws SQLException {

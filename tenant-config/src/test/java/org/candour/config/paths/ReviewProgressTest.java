@@ -136,7 +136,6 @@ class ReviewProgressTest {
     assertThat(clock.marks())
         .extracting(mark -> mark.label() + " " + mark.day())
         .containsExactly("Returns 2026-03-09");
-    assertThat(progress(c).nextTask().orElseThrow().name()).isEqualTo("Send your return");
     assertThat(progress(c).outcome()).isEmpty();
   }
 
@@ -167,7 +166,6 @@ class ReviewProgressTest {
         .containsExactly(
             "Referral COMPLETED", "Returns COMPLETED", "Decision COMPLETED", "Review NOT_NEEDED");
     assertThat(progress(c).clock()).isEmpty();
-    assertThat(progress(c).nextTask()).isEmpty();
     assertThat(c.assessment().concluded()).isTrue();
   }
 

@@ -9,6 +9,7 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.OpenedByMistake;
@@ -179,5 +180,14 @@ public record CaseHeader(
 
   private static Link list(Caller caller) {
     return Link.to("Cases", Urls.of("p", caller.user().partnership().value(), "cases"));
+  }
+
+  /** Returns the URL of the report on a period that a matter produces; empty if it has none. */
+  public static String periodReportUrl(Caller caller, MatterView matter) {
+    return PeriodReportTemplate.of(matter.type()).isPresent()
+        ? Urls.of("p", caller.user().partnership().value(), "reports")
+            + "?reference="
+            + Urls.encode(matter.reference())
+        : "";
   }
 }

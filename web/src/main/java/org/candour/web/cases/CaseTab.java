@@ -11,6 +11,7 @@ import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -27,7 +28,7 @@ enum CaseTab {
   DOCUMENTS("Documents", "/documents"),
   ACTIONS("Actions and learning", "/actions"),
   HISTORY("History", "/history"),
-  MANAGE("Manage case", "/manage");
+  MANAGE("Manage case", "/manage", "/links");
 
   private final String label;
   private final String path;
@@ -89,6 +90,10 @@ enum CaseTab {
   private static boolean hasReport(CaseView view) {
     return view.assessment().reviews().stream()
             .anyMatch(review -> ReportView.isAvailable(view, review))
+        || view.assessment()
+            .matter()
+            .flatMap(matter -> PeriodReportTemplate.of(matter.type()))
+            .isPresent()
         || hasDocuments(view)
         || CommissionView.appliesTo(view)
         || PublicationView.isAvailable(view);

@@ -4,7 +4,6 @@ package org.candour.web.common;
 public enum MenuSection {
   WORK("/work"),
   OVERVIEW("/overview"),
-  APPROVALS("/approvals"),
   CASES("/cases"),
   ACTIONS("/actions"),
   BUSINESS("/business"),
@@ -29,7 +28,6 @@ public enum MenuSection {
   /** Returns the section whose menu item leads to this one. */
   MenuSection menuItem() {
     return switch (this) {
-      case APPROVALS -> WORK;
       case POLICY -> SETTINGS;
       case SCRUTINY -> BUSINESS;
       default -> this;

@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.links.LinkedCase;
+import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
@@ -105,6 +108,21 @@ class CaseOverviewTest {
   }
 
   @Test
+  void a_linked_case_is_listed_with_its_reason() {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    LinkedCase linked = new LinkedCase("T-2", "Ida <b>", CaseLinkEvent.Relation.SAME_FAMILY, false);
+    CasePage page =
+        new CaseOverviewBuilder(
+                view,
+                CaseHeader.of(view, ""),
+                new CaseOverviewService.Background(List.of(linked), List.of(), Map.of()))
+            .page(true, null, returns(view), Optional.empty());
+
+    assertThat(html(view, page)).contains("/cases/T-2\">Ida &lt;b&gt;, T-2<", "Same family");
+    assertThat(html(view, page(view, null))).doesNotContain("Related cases");
+  }
+
+  @Test
   void a_stage_counts_the_returns_that_are_still_awaited() {
     CaseView view = withOverdueReturns().get(0).view();
     ReviewStatus review = view.assessment().reviews().get(0);
@@ -121,7 +139,7 @@ class CaseOverviewTest {
                 ReviewStage.State.CURRENT,
                 List.of(StepStatusFixtures.returnedByAll(awaited), awaited)));
     ReviewProgress progress =
-        new ReviewProgress(stages, Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+        new ReviewProgress(stages, Optional.empty(), Optional.empty(), Optional.empty());
 
     assertThat(StageView.of(review, progress, view, "").get(1).note()).isEqualTo("0 of 3 received");
   }

@@ -8,7 +8,7 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.matters.MatterRegister;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.form.Field;
-import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.Task;
 
 /**
  * The matters of one type that the caller can open.
@@ -52,7 +52,7 @@ public record RegisterResponse(
               .map(score -> new ScoreResponse(score.value(), score.when().day()))
               .toList(),
           matter.direction(),
-          matter.nextTask().map(ReviewProgress.Task::name),
+          matter.nextTask().map(Task::name),
           matter.nextDue(),
           matter.openActions());
     }

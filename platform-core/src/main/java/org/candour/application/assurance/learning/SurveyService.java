@@ -113,7 +113,7 @@ public record SurveyService(Store store, ReferenceDataCache cache, InstantSource
     List<Reason> errors = reply.map(answers -> validate(questions, answers)).orElse(List.of());
     if (reply.isEmpty() || !errors.isEmpty()) {
       String title =
-          MatterView.of(loaded.assessment(), loaded.journal().entries())
+          MatterView.of(loaded.assessment(), loaded.journal().entries(), List.of())
               .map(MatterView::title)
               .orElse("");
       return Optional.of(new SurveyForm(Status.OPEN, name, title, questions, errors));

@@ -10,7 +10,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.EventTime;
-import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.Task;
 
 /**
  * The matters of one type that a person can open.
@@ -92,7 +92,7 @@ public record MatterRegister(
               .findFirst()
               .orElseGet(() -> matter.answer(field.id())));
     }
-    cells.add(matter.nextTask().map(ReviewProgress.Task::name).orElse(""));
+    cells.add(matter.nextTask().map(Task::name).orElse(""));
     cells.add(matter.nextDue().map(Object.class::cast).orElse(""));
     cells.add(matter.openActions());
     return cells;

@@ -34,6 +34,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
 
 /** Opens matters and lists them. Once open, a matter takes the same commands as a case. */
@@ -95,7 +96,11 @@ public record MatterService(CaseService cases, QueryRunner queries) {
       Assessment whole = Engine.assess(file, request.now(), request.now());
       if (Engine.checkAccess(file, whole, request.person()).open()) {
         VisibleCase visible = Engine.visibleTo(file, whole, whole, request.person());
-        MatterView.of(visible.assessment(), visible.journal()).ifPresent(matters::add);
+        MatterView.of(
+                visible.assessment(),
+                visible.journal(),
+                VisibleTask.in(file, whole, visible, request.person()))
+            .ifPresent(matters::add);
       }
     }
     matters.sort(

@@ -17,11 +17,13 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 
 /**
  * A matter as one reader may see it.
@@ -29,7 +31,7 @@ import org.candour.engine.progress.ReviewProgress;
  * @param status a few words on where it has got to
  * @param answers the latest answer to each question that has one, in framework order
  * @param scores every scoring, oldest first
- * @param nextTask the most urgent step that can be done now
+ * @param nextTask the reader's most urgent task, or else the one that the matter is waiting for
  */
 public record MatterView(
     String reference,
@@ -40,7 +42,7 @@ public record MatterView(
     String status,
     List<Answer> answers,
     List<MatterAnswers.Score> scores,
-    Optional<ReviewProgress.Task> nextTask,
+    Optional<Task> nextTask,
     long openActions) {
 
   /** The latest answer to one question. */
@@ -63,19 +65,24 @@ public record MatterView(
 
   /** Summarises a matter; empty for a case. */
   public static Optional<MatterView> of(CaseView view) {
-    return of(view.assessment(), view.history());
+    return of(view.assessment(), view.history(), view.tasks());
   }
 
   /**
-   * Summarises a matter from an assessment and journal that are already filtered for the reader.
+   * Summarises a matter from an assessment, journal and tasks that are already filtered for the
+   * reader.
    */
-  public static Optional<MatterView> of(Assessment assessment, List<JournalEntry> journal) {
+  public static Optional<MatterView> of(
+      Assessment assessment, List<JournalEntry> journal, List<VisibleTask> tasks) {
     return assessment
         .matter()
-        .map(matter -> of(matter, assessment, new MatterAnswers(journal, assessment.knownAt())));
+        .map(
+            matter ->
+                of(matter, assessment, new MatterAnswers(journal, assessment.knownAt()), tasks));
   }
 
-  private static MatterView of(ReviewStatus matter, Assessment assessment, MatterAnswers given) {
+  private static MatterView of(
+      ReviewStatus matter, Assessment assessment, MatterAnswers given, List<VisibleTask> tasks) {
     ReviewType type = matter.type();
     ReviewProgress progress = ReviewProgress.of(matter, assessment.about());
     long actions =
@@ -105,7 +112,7 @@ public record MatterView(
         status(assessment, progress, open),
         answers,
         given.scores(type),
-        progress.nextTask(),
+        VisibleTask.nextIn(matter.review(), tasks, assessment.about()),
         actions);
   }
 
@@ -149,6 +156,6 @@ public record MatterView(
 
   /** Returns the due date of the next task, if it has one. */
   public Optional<LocalDate> nextDue() {
-    return nextTask.flatMap(ReviewProgress.Task::deadline).flatMap(StepDeadline::day);
+    return nextTask.flatMap(Task::dueBefore).map(LondonTime::lastDay);
   }
 }

@@ -1,10 +1,12 @@
 package org.candour.application.cases.overview;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.links.LinkedCase;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.TenantUser;
@@ -12,8 +14,11 @@ import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.commission.CommissionService;
+import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.StepStatus;
 
@@ -31,7 +36,31 @@ public record CaseOverviewService(QueryRunner queries) {
       CaseView view,
       boolean intact,
       Map<String, Respondents> respondents,
-      Optional<ContactsView> contacts) {}
+      Optional<ContactsView> contacts,
+      Background background) {}
+
+  /**
+   * What the overview draws from outside the case's own journal.
+   *
+   * @param commissions the reviews that can have a reviewer, once one has been appointed
+   * @param telephones people's numbers; empty outside the business unit
+   */
+  public record Background(
+      List<LinkedCase> linked,
+      List<CommissionView.OfReview> commissions,
+      Map<PersonId, String> telephones) {
+    public static final Background NONE = new Background(List.of(), List.of(), Map.of());
+
+    /** Returns the numbers of a review's present reviewers. */
+    public List<String> reviewerTelephones(String review) {
+      return commissions.stream()
+          .filter(commission -> commission.id().equals(review))
+          .flatMap(commission -> commission.reviewers().stream())
+          .filter(reviewer -> reviewer.engagement().isCurrent())
+          .flatMap(reviewer -> reviewer.person().map(telephones::get).stream())
+          .toList();
+    }
+  }
 
   /** Returns the current view of a case with its journal verified, and logs the access. */
   public Optional<CaseOverview> view(TenantUser user, String reference) {
@@ -46,7 +75,11 @@ public record CaseOverviewService(QueryRunner queries) {
                   view,
                   isIntact(request, opened.row().id()),
                   ReturnRequestService.outstandingRespondents(request, opened),
-                  contacts(request, opened, view)));
+                  contacts(request, opened, view),
+                  new Background(
+                      LinkedCase.of(request, view),
+                      CommissionService.withReviewers(request, opened, view),
+                      telephones(request))));
         });
   }
 
@@ -64,6 +97,17 @@ public record CaseOverviewService(QueryRunner queries) {
                 .handlesContacts()
         ? Optional.of(ContactsView.of(view, opened.caseFile(), List.of()))
         : Optional.empty();
+  }
+
+  private static Map<PersonId, String> telephones(RequestContext request) {
+    Map<PersonId, String> numbers = new HashMap<>();
+    if (request.caller().canManageCases()) {
+      for (String id : request.data().names().keySet()) {
+        PersonId person = new PersonId(id);
+        request.data().telephone(person).ifPresent(number -> numbers.put(person, number));
+      }
+    }
+    return numbers;
   }
 
   private static boolean isIntact(RequestContext request, String id) {

@@ -2,6 +2,7 @@ package org.candour.application.reviews.commission;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.Outcome;
@@ -12,6 +13,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.domain.journal.CommissionEvent;
 
 /** Commands and queries on the reviewers and costs of a case's reviews. */
 public record CommissionService(CommandRunner runner, QueryRunner queries) {
@@ -24,6 +26,15 @@ public record CommissionService(CommandRunner runner, QueryRunner queries) {
         reference,
         (request, opened) ->
             Optional.of(new CommissionViewBuilder(request, opened).build(Optional.empty())));
+  }
+
+  /** Returns the reviews that have a reviewer, in a case that the caller is already reading. */
+  public static List<CommissionView.OfReview> withReviewers(
+      RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
+    return view.history().stream()
+            .anyMatch(entry -> entry.event() instanceof CommissionEvent.ReviewerAppointed)
+        ? new CommissionViewBuilder(request, opened).build(view, Optional.empty()).reviews()
+        : List.of();
   }
 
   public Outcome<CommissionView> execute(

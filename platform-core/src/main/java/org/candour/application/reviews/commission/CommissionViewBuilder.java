@@ -23,7 +23,10 @@ import org.candour.engine.validation.Authority;
 /** Builds a {@link CommissionView} from the entries that the caller may see. */
 record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
   CommissionView build(Optional<IssuedInvitationLink> link) {
-    CaseView view = CaseService.currentView(request, opened);
+    return build(CaseService.currentView(request, opened), link);
+  }
+
+  CommissionView build(CaseView view, Optional<IssuedInvitationLink> link) {
     return new CommissionView(
         view,
         view.assessment().reviews().stream()

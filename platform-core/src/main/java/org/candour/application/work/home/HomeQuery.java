@@ -118,7 +118,7 @@ record HomeQuery(
         dated.more() || undated.size() == ListService.MAX_UNDATED);
   }
 
-  HomeView.Pending pending(boolean withApprovals) {
+  private HomeView.Pending pending(boolean withApprovals) {
     return new HomeView.Pending(
         request.caller().inBusinessUnit() && withRows.contains(HomeList.ACCESS_REQUESTS)
             ? lists.requests(to)

@@ -1,6 +1,5 @@
 package org.candour.application.work.home;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +9,6 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
-import org.candour.application.common.store.HomeListRepository.HomeList;
 
 /** Queries for the home page. Results are empty for a user with no role in the partnership. */
 public record HomeService(QueryRunner queries) {
@@ -32,17 +30,6 @@ public record HomeService(QueryRunner queries) {
           return new WithAttention(
               home.view(), Attention.of(request, queries.cache(), home.withRows()));
         });
-  }
-
-  /** Returns the minutes and agency returns that the user has to approve or change. */
-  public Optional<Attention.Approvals> documentApprovals(TenantUser user) {
-    return queries.read(
-        user, request -> Attention.Approvals.of(request, EnumSet.allOf(HomeList.class)));
-  }
-
-  /** Returns what is waiting for the user's approval or confirmation. */
-  public Optional<HomeView.Pending> approvals(TenantUser user) {
-    return queries.read(user, request -> HomeQuery.of(request).pending(true));
   }
 
   /**

@@ -250,7 +250,8 @@ class HomeServiceTest {
             0,
             Optional.empty(),
             Optional.empty(),
-            "");
+            "",
+            Optional.empty());
     db.run(
         tx -> {
           CaseRow withOldTag =

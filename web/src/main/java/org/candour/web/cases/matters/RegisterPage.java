@@ -7,7 +7,7 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.domain.form.Field;
-import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
 import org.candour.web.common.Link;
@@ -86,11 +86,11 @@ public record RegisterPage(
         matter.score().map(String::valueOf).orElse(""),
         matter.direction().map(MatterView.Direction::label).orElse(""),
         register.columns().stream().map(field -> matter.answer(field.id())).toList(),
-        matter.nextTask().map(ReviewProgress.Task::name).orElse(""),
+        matter.nextTask().map(Task::name).orElse(""),
         matter
             .nextTask()
-            .flatMap(ReviewProgress.Task::deadline)
-            .map(due -> Badge.of(due, now))
+            .flatMap(
+                task -> task.dueBefore().map(due -> Badge.listed(due, task.isOverdue(now), now)))
             .stream()
             .toList(),
         matter.openActions());

@@ -70,7 +70,7 @@ public class CaseController extends AbstractController {
                     listService.cases(caller.user(), other, 1).rows().stream()
                         .anyMatch(row -> row.reference().equals(other)));
     CasePage page =
-        new CaseOverviewBuilder(view, head)
+        new CaseOverviewBuilder(view, head, overview.background())
             .page(
                 overview.intact(),
                 review,

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
@@ -29,18 +30,21 @@ import org.candour.web.cases.StageView;
 import org.candour.web.cases.TaskLinks;
 import org.candour.web.cases.ToDo;
 import org.candour.web.cases.family.FamilyCard;
+import org.candour.web.cases.links.LinkedCaseLine;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;
+import org.candour.web.reviews.commission.RequestLine;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
-public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
+public record CaseOverviewBuilder(
+    CaseView view, CaseHeader head, CaseOverviewService.Background background) {
 
   private static final int LATEST_ENTRIES = 6;
 
   public CaseOverviewBuilder(CaseView view) {
-    this(view, CaseHeader.of(view, ""));
+    this(view, CaseHeader.of(view, ""), CaseOverviewService.Background.NONE);
   }
 
   /**
@@ -71,7 +75,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
                 view,
                 outcome.filter(made -> begun).map(OutcomeView::href).orElse("")),
         outcome.filter(made -> !begun).stream().toList(),
-        tasks(review, requests),
+        tasks(review, requests, returns),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
         view.nationalDeadline(review).map(NationalDeadline::message).orElse(""),
         ReferralSummary.of(review, view, head.base()).stream().toList(),
@@ -81,9 +85,15 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         new CasePage.ReviewWork(
             begun,
             DraftCard.of(review, view).stream().toList(),
-            ReviewerCard.of(review, view, head.base()).stream().toList(),
+            ReviewerCard.of(review, view, head.base(), background).stream().toList(),
+            background.commissions().stream()
+                .filter(
+                    commission -> commission.ownReview() && commission.id().equals(review.review()))
+                .flatMap(commission -> RequestLine.all(view, commission).stream())
+                .toList(),
             contacts.flatMap(FamilyContactCard::of).stream().toList()),
         new CaseNotices(view, head.base(), returns.respondents()).links(),
+        LinkedCaseLine.all(background.linked(), view.caller()),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES));
   }
 
@@ -136,7 +146,8 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
   }
 
   /** Sorts out the review's tasks. Returns that have a table of their own are not listed again. */
-  private CasePage.Tasks tasks(ReviewStatus review, List<StepStatus> requests) {
+  private CasePage.Tasks tasks(
+      ReviewStatus review, List<StepStatus> requests, ReturnsPageBuilder returns) {
     List<VisibleTask> all =
         view.tasks().stream()
             .filter(shown -> shown.task().concerns(review.review()))
@@ -163,7 +174,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
             && review.steps().stream().allMatch(StepStatus::isDone),
         own.stream().skip(1).toList(),
         (int) all.stream().filter(shown -> shown.own() && shown.task().rank().queued()).count(),
-        WaitingRow.of(waiting, view));
+        new WaitingRows(view, background, returns).of(waiting));
   }
 
   private CasePage.Review summary(ReviewStatus review, ReviewStatus shown) {

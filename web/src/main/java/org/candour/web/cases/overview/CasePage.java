@@ -8,8 +8,10 @@ import org.candour.web.cases.MeetingLine;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
 import org.candour.web.cases.family.FamilyCard;
+import org.candour.web.cases.links.LinkedCaseLine;
 import org.candour.web.cases.returns.ReturnsPage;
 import org.candour.web.common.Link;
+import org.candour.web.reviews.commission.RequestLine;
 
 /**
  * View model of the case overview. It shows one review at a time. A list of at most one element
@@ -37,6 +39,7 @@ public record CasePage(
     List<MeetingLine> meeting,
     ReviewWork work,
     List<Link> notices,
+    List<LinkedCaseLine> linked,
     List<HistoryItem> latest) {
 
   /**
@@ -67,10 +70,12 @@ public record CasePage(
    *
    * @param begun whether work on a later stage has been recorded, so that the decision no longer
    *     leads the page
+   * @param requests the written requests to the reader, if they are the reviewer
    */
   public record ReviewWork(
       boolean begun,
       List<DraftCard> draft,
       List<ReviewerCard> reviewer,
+      List<RequestLine> requests,
       List<FamilyContactCard> familyContact) {}
 }

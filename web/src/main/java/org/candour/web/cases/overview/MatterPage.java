@@ -11,7 +11,6 @@ import org.candour.domain.form.CaseReferences;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.MatterType;
-import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.web.cases.CaseHeader;
@@ -76,11 +75,7 @@ public record MatterPage(
             .toList(),
         factors.stream().map(Field::label).toList(),
         scores,
-        PeriodReportTemplate.of(matter.type()).isPresent()
-            ? Urls.of("p", caller.user().partnership().value(), "reports")
-                + "?reference="
-                + Urls.encode(matter.reference())
-            : "",
+        CaseHeader.periodReportUrl(caller, matter),
         type.audit().isPresent());
   }
 

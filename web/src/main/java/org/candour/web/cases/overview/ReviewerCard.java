@@ -1,7 +1,9 @@
 package org.candour.web.cases.overview;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
@@ -16,11 +18,20 @@ import org.candour.engine.commission.Costs;
  * @param percent that cost as a share of the budget, up to 100
  */
 public record ReviewerCard(
-    String names, String href, String spent, int percent, boolean overBudget) {
+    String names,
+    List<String> telephones,
+    String href,
+    String spent,
+    int percent,
+    boolean overBudget) {
 
-  static Optional<ReviewerCard> of(ReviewStatus review, CaseView view, String base) {
+  static Optional<ReviewerCard> of(
+      ReviewStatus review, CaseView view, String base, CaseOverviewService.Background background) {
     Commission commission = Commission.in(view.history(), review.review());
-    if (commission.reviewerNames().isEmpty()) {
+    boolean own =
+        background.commissions().stream()
+            .anyMatch(each -> each.ownReview() && each.id().equals(review.review()));
+    if (own || commission.reviewerNames().isEmpty()) {
       return Optional.empty();
     }
     Costs costs = commission.costs();
@@ -28,6 +39,7 @@ public record ReviewerCard(
     return Optional.of(
         new ReviewerCard(
             Sentence.and(commission.reviewerNames()),
+            background.reviewerTelephones(review.review()),
             base + "/reviewer",
             budget
                 .map(

@@ -25,7 +25,7 @@ public record RequestLine(
     String replyUrl) {
 
   /** Returns a review's requests: those awaiting a reply first, then the newest. */
-  static List<RequestLine> all(CaseView view, CommissionView.OfReview review) {
+  public static List<RequestLine> all(CaseView view, CommissionView.OfReview review) {
     return review.commission().requests().stream()
         .sorted(
             Comparator.<Commission.Request, Boolean>comparing(

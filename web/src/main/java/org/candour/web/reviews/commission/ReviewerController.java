@@ -30,7 +30,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.people.InvitationLinkPage;
 import org.jspecify.annotations.Nullable;
 
-/** The forms for appointing, paying and writing to a reviewer. They open from the Report tab. */
+/**
+ * The forms for appointing, paying and writing to a reviewer. They open from the Report tab or, for
+ * the reviewer, the Overview.
+ */
 @Path("p/{partnership}/cases/{reference}/reviewer")
 @Controller
 @RequestScoped
@@ -64,7 +67,7 @@ public class ReviewerController extends AbstractController {
     }
     return selection(view)
         .map(selection -> flow(selection, FormData.empty()).show())
-        .orElseGet(() -> PageResponses.movedTo(ReviewerPanel.url(caseView), "#reviewer", done));
+        .orElseGet(() -> PageResponses.movedTo(ReviewerPanel.url(view), "#reviewer", done));
   }
 
   @POST
@@ -73,8 +76,7 @@ public class ReviewerController extends AbstractController {
     CommissionView view = open();
     Optional<ReviewerSelection> found = selection(view);
     if (found.isEmpty()) {
-      return PageResponses.redirectTo(
-          ReviewerPanel.url(view.caseView()), FlashMessage.FORM_UNAVAILABLE);
+      return PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE);
     }
     ReviewerSelection selection = found.get();
     return flow(selection, data)
@@ -132,7 +134,7 @@ public class ReviewerController extends AbstractController {
               CaseHeader.of(after.caseView(), "/report"),
               List.of(InvitationLinkPage.of(after.link().get(), request))));
     }
-    return PageResponses.redirectTo(ReviewerPanel.url(after.caseView()), action.confirmation());
+    return PageResponses.redirectTo(ReviewerPanel.url(after), action.confirmation());
   }
 
   private CommissionView open() {

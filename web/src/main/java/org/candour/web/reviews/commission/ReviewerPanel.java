@@ -17,9 +17,8 @@ import org.candour.web.common.Urls;
  * View model of the reviewers and costs on the Report tab.
  *
  * @param reviews the reviews as they appear to those who appoint, supervise and pay the reviewer
- * @param workspaces those of which the reader is the reviewer
  */
-public record ReviewerPanel(List<Section> reviews, List<WorkspacePanel> workspaces) {
+public record ReviewerPanel(List<Section> reviews) {
   /**
    * One review. The URL of an action is empty if the user cannot take it.
    *
@@ -80,16 +79,15 @@ public record ReviewerPanel(List<Section> reviews, List<WorkspacePanel> workspac
         view.reviews().stream()
             .filter(review -> !review.ownReview())
             .map(review -> section(caseView, review))
-            .toList(),
-        view.reviews().stream()
-            .filter(CommissionView.OfReview::ownReview)
-            .map(review -> WorkspacePanel.of(caseView, review))
             .toList());
   }
 
-  /** Returns the URL of the Report tab. */
-  static String url(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + "/report";
+  /** Returns where the forms lead back to: a reviewer's Overview, or anyone else's Report tab. */
+  static String url(CommissionView view) {
+    String overview = CaseHeader.url(view.caseView().caller(), view.caseView().reference());
+    return view.reviews().stream().anyMatch(CommissionView.OfReview::ownReview)
+        ? overview
+        : overview + "/report";
   }
 
   static String withdrawUrl(CaseView view, long sequence) {

@@ -64,6 +64,6 @@ record ReviewerSelection(
         review.review().type().name() + ", " + caseView.reference(),
         action.heading(),
         action.url(caseView, review.id(), entry),
-        ReviewerPanel.url(caseView));
+        ReviewerPanel.url(view));
   }
 }

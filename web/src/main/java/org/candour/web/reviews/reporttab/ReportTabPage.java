@@ -3,6 +3,7 @@ package org.candour.web.reviews.reporttab;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.matters.MatterView;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.publication.PublicationView;
@@ -14,9 +15,14 @@ import org.candour.web.reviews.documents.DocumentUrls;
 import org.candour.web.reviews.publication.ReleaseLine;
 import org.candour.web.reviews.reports.ReportSummary;
 
-/** View model of a case's Report tab: every report, with its reviewer, costs and publication. */
+/**
+ * View model of a case's Report tab: every report, with its reviewer, costs and publication.
+ *
+ * @param periodReport the URL of a matter's annual or highlight report; empty if it has none
+ */
 public record ReportTabPage(
     CaseHeader head,
+    String periodReport,
     List<Review> reviews,
     ReviewerPanel reviewer,
     List<ReleaseLine> releases,
@@ -34,6 +40,9 @@ public record ReportTabPage(
     CaseView view = documents.caseView();
     return new ReportTabPage(
         CaseHeader.of(view, "/report"),
+        MatterView.of(view)
+            .map(matter -> CaseHeader.periodReportUrl(view.caller(), matter))
+            .orElse(""),
         view.assessment().reviews().stream()
             .map(review -> review(documents, review))
             .filter(review -> !review.reports().isEmpty() || !review.documents().isEmpty())

@@ -43,6 +43,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
    *
    * @param details the reference and type, where the name and group heading do not give them
    * @param clock its clock, if one is running
+   * @param nationalDue the earlier national date of a late referral; empty otherwise
    * @param dots one for each agency asked; empty if there are too many to draw
    * @param nextDue when the next task is due; its text is empty if it has no due date
    */
@@ -53,6 +54,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
       String stage,
       String outcome,
       List<Clock> clock,
+      String nationalDue,
       int received,
       int requested,
       List<Dot> dots,
@@ -127,6 +129,10 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
         progress.stageLabel(),
         progress.outcomeName(),
         review.clock().map(reading -> clock(reading, view.now())).stream().toList(),
+        progress
+            .nationalDue()
+            .map(day -> CaseDates.brief(day, LondonTime.dayOf(view.now())))
+            .orElse(""),
         progress.returnsReceived(),
         progress.returnsRequested(),
         IntStream.range(0, progress.returnsRequested() > MAX_DOTS ? 0 : progress.returnsRequested())

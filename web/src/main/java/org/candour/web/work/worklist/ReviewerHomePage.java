@@ -38,7 +38,7 @@ public record ReviewerHomePage(HomePage home, List<Card> reviews) {
     return new Card(
         review.type(),
         review.reference(),
-        CaseHeader.url(view.caller(), review.reference()) + "/reviewer",
+        CaseHeader.url(view.caller(), review.reference()),
         waiting,
         review
             .replyBy()

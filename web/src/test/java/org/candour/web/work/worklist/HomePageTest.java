@@ -116,7 +116,7 @@ class HomePageTest {
             "Due today",
             "1 written request to answer",
             "3 comments on your drafts",
-            "/cases/NS-1/reviewer");
+            "/cases/NS-1\"");
   }
 
   private static LiveReviews.Review withNext(Task.Kind kind, String name, Optional<Instant> from) {
@@ -147,7 +147,8 @@ class HomePageTest {
             3,
             Optional.of(clock),
             Optional.empty(),
-            ""),
+            "",
+            Optional.of(LocalDate.of(2027, 1, 21))),
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
         true,
@@ -185,6 +186,7 @@ class HomePageTest {
             "Agency returns",
             "Day 14 of 15",
             "Due tomorrow",
+            "National Panel may expect it by 21 Jan",
             "3 of 5",
             "Book a meeting",
             "Chase The hospital",

@@ -1,6 +1,7 @@
 package org.candour.application.common.store.progress;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewTimeliness;
@@ -13,6 +14,7 @@ import org.candour.engine.progress.ReviewTimeliness;
  * @param outcome the id of the option decided; empty until there is a decision
  * @param returnsRequested the number of agencies in the latest request for returns
  * @param phaseName the framework's name for what the review has become; empty if it has none
+ * @param nationalDue the national date of a late referral, while it is earlier than the clock's
  */
 public record ReviewProgressRow(
     String review,
@@ -26,7 +28,8 @@ public record ReviewProgressRow(
     int returnsReceived,
     Optional<ClockSnapshot> clock,
     Optional<ReviewTimeliness> timeliness,
-    String phaseName) {
+    String phaseName,
+    Optional<LocalDate> nationalDue) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue

@@ -1,0 +1,132 @@
+package org.candour.web.cases.overview;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.overview.CaseOverviewService;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.tasks.Task;
+import org.candour.web.cases.DueLabel;
+import org.candour.web.cases.returns.ReturnRow;
+import org.candour.web.cases.returns.ReturnsPage;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
+
+/** Builds "Waiting for others". Owners of the same task share a row. */
+record WaitingRows(
+    CaseView view, CaseOverviewService.Background background, ReturnsPageBuilder returns) {
+
+  /** With more owners than this, a row leaves their contacts to the Returns tab. */
+  private static final int MAX_OWNERS_WITH_CONTACTS = 3;
+
+  private record Shared(String review, String step, String part, String what, DueLabel due) {}
+
+  /** Returns the rows in the order of their first tasks. */
+  List<WaitingRow> of(List<Task> tasks) {
+    Map<Shared, List<Task>> groups = new LinkedHashMap<>();
+    for (Task task : tasks) {
+      boolean named = task.kind() != Task.Kind.COMMENT && name(task).isPresent();
+      Shared shared =
+          new Shared(
+              task.review(),
+              task.step(),
+              named ? task.owner().label() : "",
+              task.name(),
+              OverviewTask.due(task, view));
+      groups.computeIfAbsent(shared, same -> new ArrayList<>()).add(task);
+    }
+    return groups.entrySet().stream().map(group -> row(group.getKey(), group.getValue())).toList();
+  }
+
+  private WaitingRow row(Shared shared, List<Task> tasks) {
+    List<String> owners = tasks.stream().map(this::who).distinct().sorted().toList();
+    Optional<ReturnsPage.Section> section = section(tasks.get(0));
+    List<String> details = new ArrayList<>();
+    if (!shared.part().isEmpty()) {
+      details.add(shared.part());
+    }
+    List<ReturnRow> remindable = new ArrayList<>();
+    for (Task task : tasks) {
+      Optional<ReturnRow> agency = section.flatMap(found -> agencyRow(found, task));
+      agency.filter(row -> !row.actions().chase().isEmpty()).ifPresent(remindable::add);
+      List<String> contacts = agency.map(ReturnRow::contacts).orElseGet(() -> telephones(task));
+      if (owners.size() == 1) {
+        details.addAll(contacts);
+      } else if (owners.size() <= MAX_OWNERS_WITH_CONTACTS && !contacts.isEmpty()) {
+        details.add(who(task) + ": " + contacts.get(0));
+      }
+    }
+    return new WaitingRow(
+        Sentence.and(owners),
+        details,
+        shared.what(),
+        shared.due(),
+        section
+            .filter(found -> !remindable.isEmpty())
+            .map(found -> reminder(found, remindable))
+            .stream()
+            .toList());
+  }
+
+  private static WaitingRow.Reminder reminder(
+      ReturnsPage.Section section, List<ReturnRow> agencies) {
+    return new WaitingRow.Reminder(
+        section.action(),
+        section.step(),
+        agencies.stream().map(ReturnRow::agency).toList(),
+        agencies.get(0).actions().chase());
+  }
+
+  /** Returns what the Returns tab shows of a task that agencies answer. */
+  private Optional<ReturnsPage.Section> section(Task task) {
+    return view.assessment().reviews().stream()
+        .filter(review -> task.kind().isForAgency() && review.review().equals(task.review()))
+        .flatMap(
+            review -> review.step(task.step()).map(step -> returns.section(review, step)).stream())
+        .findFirst();
+  }
+
+  private static Optional<ReturnRow> agencyRow(ReturnsPage.Section section, Task task) {
+    return section.rows().stream()
+        .filter(row -> task.owner().agency().equals(Optional.of(row.agency())))
+        .findFirst();
+  }
+
+  private List<String> telephones(Task task) {
+    return isReviewers(task)
+        ? background.reviewerTelephones(task.review())
+        : person(task).map(background.telephones()::get).stream().toList();
+  }
+
+  private String who(Task task) {
+    return name(task).orElse(task.owner().label());
+  }
+
+  private Optional<String> name(Task task) {
+    return isReviewers(task)
+        ? Optional.of(Sentence.and(Commission.in(view.history(), task.review()).reviewerNames()))
+            .filter(names -> !names.isEmpty())
+        : person(task).map(person -> view.names().get(person.value()));
+  }
+
+  private Optional<PersonId> person(Task task) {
+    return task.owner().isPerson()
+        ? view.names().keySet().stream().map(PersonId::new).filter(task.owner()::is).findFirst()
+        : Optional.empty();
+  }
+
+  private boolean isReviewers(Task task) {
+    return view.assessment()
+        .review(task.review())
+        .flatMap(review -> review.type().appointingStep())
+        .flatMap(Step.Obligation::appoints)
+        .filter(post -> new Owner.HolderOf(post, post).code().equals(task.owner().code()))
+        .isPresent();
+  }
+}
