@@ -32,10 +32,6 @@ import org.candour.engine.assessment.StepStatus;
 public record NationalDeadline(
     LocalDate due, LocalDate localDue, int workingDays, LocalDate start, Start countedFrom) {
 
-  /** What to do about the two dates. */
-  public static final String ADVICE =
-      "Set the return date and book the meeting to meet the earlier date, or ask the Panel today to agree the later one. Tasks and reminders follow your policy’s date.";
-
   private static final Pattern PANEL =
       Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
 
@@ -139,7 +135,6 @@ public record NationalDeadline(
         + LondonTime.format(start)
         + ". Your policy’s due date is "
         + LondonTime.format(localDue)
-        + ". "
-        + ADVICE;
+        + ". The business unit should set the return date and book the meeting in time for the earlier date, or ask the Panel now to agree the later one. Tasks and reminders follow your policy’s date.";
   }
 }

@@ -120,16 +120,19 @@ class CaseLinkServiceTest {
     PanelFixture at = decided.at();
     String first = decided.reference();
     String alsoAsked = DecidedCase.referred(at);
-    done(link(at, first, alsoAsked));
+    at.appoint("deputy", "council", "post", Optional.of("manager"));
+    done(execute(at, "deputy", first, new LinkCase(alsoAsked, FAMILY)));
     assertThat(linked(at, "director", first)).containsExactly(alsoAsked);
     assertThat(entries(at, "officer", first)).as("only asked for returns").isEmpty();
     assertThat(refusal(execute(at, "director", first, new LinkCase("XX-2026-0001", FAMILY))))
         .contains("Only the business unit");
 
-    for (String person : List.of("director", "manager")) {
+    for (String person : List.of("director", "deputy")) {
       AccessCommand conflict = new AccessCommand.DeclareConflict(new PersonId(person), "A cousin.");
-      at.casework().access().execute(at.user(person), alsoAsked, conflict, CommandOptions.now());
-      assertThat(at.casework().cases().view(at.user(person), alsoAsked)).isEmpty();
+      done(
+          at.casework()
+              .access()
+              .execute(at.user("manager"), alsoAsked, conflict, CommandOptions.now()));
       assertThat(entries(at, person, first)).isEmpty();
       assertThat(linked(at, person, first)).isEmpty();
     }

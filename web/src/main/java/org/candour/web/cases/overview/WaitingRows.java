@@ -1,22 +1,30 @@
 package org.candour.web.cases.overview;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.documents.Comments;
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.returns.ReturnRow;
 import org.candour.web.cases.returns.ReturnsPage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
+import org.candour.web.reviews.documents.DocumentUrls;
 
 /** Builds "Waiting for others". Owners of the same task share a row. */
 record WaitingRows(
@@ -70,17 +78,55 @@ record WaitingRows(
         section
             .filter(found -> !remindable.isEmpty())
             .map(found -> reminder(found, remindable))
+            .or(() -> commentReminder(tasks.get(0)))
             .stream()
             .toList());
   }
 
   private static WaitingRow.Reminder reminder(
       ReturnsPage.Section section, List<ReturnRow> agencies) {
-    return new WaitingRow.Reminder(
-        section.action(),
-        section.step(),
-        agencies.stream().map(ReturnRow::agency).toList(),
-        agencies.get(0).actions().chase());
+    List<WaitingRow.Field> fields = new ArrayList<>();
+    fields.add(new WaitingRow.Field("do", "remind"));
+    fields.add(new WaitingRow.Field("step", section.step()));
+    agencies.forEach(row -> fields.add(new WaitingRow.Field("agencies", row.agency())));
+    return new WaitingRow.Reminder(section.action(), fields, agencies.get(0).actions().chase());
+  }
+
+  /** Sending the same version again emails only those who have not replied to it. */
+  private Optional<WaitingRow.Reminder> commentReminder(Task task) {
+    if (task.kind() != Task.Kind.COMMENT
+        || !view.caller().canChangeCases()
+        || !returns.mailServer()) {
+      return Optional.empty();
+    }
+    ReviewDocuments documents =
+        ReviewDocuments.of(
+            view.assessment().review(task.review()).orElseThrow(), Journal.of(view.history()));
+    int latest =
+        documents.latest(task.step(), Optional.empty()).map(DocumentVersion::number).orElse(0);
+    LocalDate closes = LondonTime.lastDay(task.dueBefore().orElseThrow());
+    List<WaitingRow.Field> fields =
+        Comments.on(documents, task.step()).rounds().stream()
+            .map(Comments.Round::event)
+            .filter(round -> round.version() == latest && round.closes().equals(closes))
+            .flatMap(round -> round.bodies().stream())
+            .distinct()
+            .map(body -> new WaitingRow.Field("bodies", body))
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (fields.isEmpty()) {
+      return Optional.empty();
+    }
+    fields.add(new WaitingRow.Field("do", "circulate"));
+    fields.add(new WaitingRow.Field("version", Integer.toString(latest)));
+    fields.add(new WaitingRow.Field("closes-day", Integer.toString(closes.getDayOfMonth())));
+    fields.add(new WaitingRow.Field("closes-month", Integer.toString(closes.getMonthValue())));
+    fields.add(new WaitingRow.Field("closes-year", Integer.toString(closes.getYear())));
+    fields.add(new WaitingRow.Field("message", "A reminder to those who have not replied."));
+    return Optional.of(
+        new WaitingRow.Reminder(
+            DocumentUrls.page(view.caller(), view.reference(), task.review(), task.step()),
+            fields,
+            "Remind"));
   }
 
   /** Returns what the Returns tab shows of a task that agencies answer. */

@@ -5,8 +5,10 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.reviews.commission.CommissionView;
+import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.publication.PublicationView;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.reviews.commission.ReviewerPanel;
@@ -58,7 +60,16 @@ public record ReportTabPage(
         review.type().name(),
         ReportSummary.of(view, review).stream().toList(),
         documents.of(review.review()).stream()
+            .filter(document -> !isStillDrafted(document, review))
             .map(document -> DocumentCard.of(view, document))
             .toList());
+  }
+
+  /** A report on a period becomes a document only when it is sent for approval. */
+  private static boolean isStillDrafted(DocumentView document, ReviewStatus review) {
+    return document.versions().isEmpty()
+        && PeriodReportTemplate.of(review.type())
+            .filter(template -> template.document().equals(document.document().id()))
+            .isPresent();
   }
 }

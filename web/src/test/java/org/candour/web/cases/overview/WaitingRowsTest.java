@@ -49,7 +49,9 @@ class WaitingRowsTest {
     assertThat(rows).hasSize(1);
     assertThat(rows.get(0).details())
         .anyMatch(line -> line.endsWith(": Priya Nair, 01632 960 412"));
-    assertThat(rows.get(0).reminder().get(0).agencies()).containsExactly(agency);
+    assertThat(rows.get(0).reminder().get(0).fields())
+        .filteredOn(field -> field.name().equals("agencies"))
+        .containsExactly(new WaitingRow.Field("agencies", agency));
   }
 
   private static List<Task> returns(CaseView view) {
