@@ -7,9 +7,11 @@ import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.RuleFixtures.yes;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
@@ -66,7 +68,7 @@ public final class PathwayFixtures {
         List.of(
             notice(),
             request(),
-            returns(days),
+            returns(days, may(NOTE)),
             police(),
             DecisionFixtures.whatNext(),
             DecisionFixtures.scrutiny(),
@@ -76,6 +78,28 @@ public final class PathwayFixtures {
             publish(),
             DecisionFixtures.method(),
             records()));
+  }
+
+  /** The rapid review, with returns that ask for a note, intelligence and a chronology. */
+  public static ReviewType withRestrictableReturns() {
+    ReviewType plain = rapidReview(10);
+    Step returns =
+        returns(
+            10,
+            may(NOTE),
+            may(RuleFixtures.personal("intelligence", "Intelligence", FieldKind.NARRATIVE)),
+            may(
+                Chronology.field(
+                    "events",
+                    "Events",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(Chronology.KEY_EVENT, "Key event"))));
+    return with(
+        plain,
+        plain.steps().stream()
+            .map(step -> step.id().equals(returns.id()) ? returns : step)
+            .toList());
   }
 
   /** Copies the review type with different steps. */
@@ -128,7 +152,7 @@ public final class PathwayFixtures {
   }
 
   /** Day 1 is the day of receipt, as in a printed timetable. */
-  private static Step returns(int days) {
+  private static Step returns(int days, PathwayQuestion... questions) {
     TimeLimit.Extension chair =
         new TimeLimit.Extension(
             rule("NS-H-04", "The panel's chair may give more time."),
@@ -142,7 +166,7 @@ public final class PathwayFixtures {
             after("request"))
         .by(extendable(within("NS-H-03", limit, REFERRAL), chair))
         .answering("return", "nothing-held", "not-involved")
-        .asking(may(NOTE))
+        .asking(questions)
         .step();
   }
 

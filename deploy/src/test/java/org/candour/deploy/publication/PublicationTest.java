@@ -150,6 +150,17 @@ class PublicationTest {
   }
 
   @Test
+  void a_report_that_quotes_a_restricted_answer_is_not_released() {
+    PublishingCase restricted =
+        PublishingCase.withRestricted(installation, "A neighbour is our source.");
+    done(
+        restricted.prepare(
+            "Child A", restricted.signedOff("We were told: a neighbour is our source.", "whole")));
+
+    assertThat(refusal(restricted.submit("sam", ""))).contains("an agency has restricted");
+  }
+
+  @Test
   void only_the_signed_off_version_can_be_released() {
     long signed = review.signedOff("Version one", "whole");
     long later = review.attachReport("Version two");

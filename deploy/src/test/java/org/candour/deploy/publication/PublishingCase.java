@@ -13,6 +13,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -35,6 +37,7 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
@@ -58,6 +61,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.proof.ByteString;
 
@@ -128,6 +132,48 @@ public final class PublishingCase {
             chair: not set
             decides by: not set
         """);
+  }
+
+  /** Opens a case in which the council has sent a return, and restricted its only answer. */
+  public static PublishingCase withRestricted(InstallationFixture installation, String answer) {
+    PublishingCase review =
+        new PublishingCase(
+            installation,
+            "",
+            policy ->
+                policy
+                    + """
+      returns:
+        duty: Return sent
+        who: each involved agency
+        rule: NS-G-01
+        asks: { known: { name: What do you know?, takes: text } }
+      """
+                        .indent(6));
+    done(
+        review.record(
+            "mo", new AgencyCommand.NameAgencies(REVIEW, Set.of("council")), CommandOptions.now()));
+    done(
+        review.record(
+            "mo",
+            new ProgressCommand.DoStep(
+                REVIEW,
+                "returns",
+                Optional.of("council"),
+                Optional.empty(),
+                Map.of("known", new Value.Text(answer))),
+            CommandOptions.now().reportedAt(new AtInstant(review.now))));
+    done(
+        review
+            .casework
+            .returnChanges()
+            .execute(
+                review.user("mo"),
+                review.reference,
+                new ReturnChangeCommand.RestrictReturn(
+                    REVIEW, "returns", "council", Set.of("known"), Set.of()),
+                CommandOptions.now()));
+    return review;
   }
 
   private PublishingCase(

@@ -166,9 +166,13 @@ public record CaseView(
    * Returns the case without what agencies have restricted, for anything that quotes or exports it.
    */
   public CaseView withoutRestricted() {
-    RestrictedContent restricted = RestrictedContent.in(history);
+    return without(RestrictedContent.in(history));
+  }
+
+  /** Returns the case without some of what agencies have restricted. */
+  public CaseView without(RestrictedContent restricted) {
     Set<Long> redacted = new HashSet<>(redacted());
-    redacted.addAll(restricted.sequences());
+    redacted.addAll(restricted.redactedSequences());
     return new CaseView(
         caller,
         id,

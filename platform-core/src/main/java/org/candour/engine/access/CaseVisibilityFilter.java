@@ -92,7 +92,7 @@ public record CaseVisibilityFilter(
         RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
     Journal visible = byAgencies.removeFrom(redactor.redact(entries.visible(), restricted));
     Set<Long> redacted = union(restricted, entries.redactedSequences());
-    byAgencies.sequences().stream()
+    byAgencies.redactedSequences().stream()
         .filter(sequence -> visible.find(sequence).isPresent())
         .forEach(redacted::add);
     Assessment narrowed =

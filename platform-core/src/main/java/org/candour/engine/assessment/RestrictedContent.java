@@ -1,13 +1,17 @@
 package org.candour.engine.assessment;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent;
@@ -16,7 +20,9 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -33,8 +39,12 @@ public final class RestrictedContent {
   /** The restriction that applies to each entry, by sequence number. */
   private final Map<Long, ReturnEvent.ReturnRestricted> byEntry;
 
-  private RestrictedContent(Map<Long, ReturnEvent.ReturnRestricted> byEntry) {
+  private final List<JournalEntry> source;
+
+  private RestrictedContent(
+      Map<Long, ReturnEvent.ReturnRestricted> byEntry, List<JournalEntry> source) {
     this.byEntry = byEntry;
+    this.source = source;
   }
 
   /**
@@ -51,7 +61,7 @@ public final class RestrictedContent {
         }
       }
     }
-    return new RestrictedContent(byEntry);
+    return new RestrictedContent(byEntry, journal);
   }
 
   /** Returns the restriction in force on one return, which may come before the return is sent. */
@@ -124,23 +134,130 @@ public final class RestrictedContent {
     return Set.copyOf(byEntry.keySet());
   }
 
+  /** Returns the entries that {@link #removeFrom} changes. */
+  public Set<Long> redactedSequences() {
+    Set<Long> all = new HashSet<>(byEntry.keySet());
+    all.addAll(sectionsWithoutQuotations().keySet());
+    return all;
+  }
+
   /** Returns a question with its label marked if the answer in this entry is restricted. */
   public Field labelled(long sequence, Field field) {
     return covers(sequence, field.id()) ? field.withLabel(field.label() + LABEL) : field;
   }
 
-  /** Returns the journal without the restricted answers and files. */
+  /**
+   * Returns the journal without the restricted answers and files, or a report's quotations of them.
+   */
   public Journal removeFrom(List<JournalEntry> journal) {
-    return byEntry.isEmpty()
-        ? Journal.of(journal)
-        : Journal.of(journal.stream().map(this::withoutRestricted).toList());
+    if (byEntry.isEmpty()) {
+      return Journal.of(journal);
+    }
+    Map<Long, JournalEvent> sections = sectionsWithoutQuotations();
+    return Journal.of(
+        journal.stream()
+            .map(
+                entry ->
+                    sections.containsKey(entry.sequence()) && !entry.event().answers().isEmpty()
+                        ? with(entry, sections.get(entry.sequence()))
+                        : withoutRestricted(entry))
+            .toList());
   }
 
   /** Returns the part that is hidden from a reader who may read these restrictions. */
   public RestrictedContent except(Predicate<ReturnEvent.ReturnRestricted> readable) {
     Map<Long, ReturnEvent.ReturnRestricted> hidden = new HashMap<>(byEntry);
     hidden.values().removeIf(readable);
-    return new RestrictedContent(hidden);
+    return new RestrictedContent(hidden, source);
+  }
+
+  /** Returns the part whose restriction was recorded after an instant. */
+  public RestrictedContent since(Instant instant) {
+    return except(
+        restriction ->
+            source.stream()
+                .noneMatch(
+                    entry ->
+                        entry.event().equals(restriction)
+                            && entry.metadata().recorded().isAfter(instant)));
+  }
+
+  /** Returns the restricted questions of the return that an entry sent, in order of id. */
+  public List<String> questionsIn(long sequence) {
+    return Stream.ofNullable(byEntry.get(sequence))
+        .flatMap(restriction -> restriction.questions().stream())
+        .sorted()
+        .toList();
+  }
+
+  /** Returns a search for the restricted answers, as first given and as corrected. */
+  public RestrictedWords words() {
+    List<Value> restricted = new ArrayList<>();
+    List<Value> open = new ArrayList<>();
+    for (JournalEntry entry : byEntry.isEmpty() ? List.<JournalEntry>of() : source) {
+      boolean givesAccount =
+          entry.event() instanceof ReviewEvent.ReviewOpened
+              || (entry.event() instanceof ProgressEvent.StepDone done
+                  && done.agency().isPresent());
+      entry
+          .event()
+          .answers()
+          .forEach(
+              (question, answer) -> {
+                if (covers(entry.sequence(), question) && entry.event().attachedFile().isEmpty()) {
+                  restricted.add(answer);
+                } else if (givesAccount) {
+                  open.add(answer);
+                }
+              });
+    }
+    return new RestrictedWords(restricted, open);
+  }
+
+  /**
+   * Returns each saved section of a report that quotes a restricted answer, without those words.
+   */
+  private Map<Long, JournalEvent> sectionsWithoutQuotations() {
+    List<JournalEntry> saved =
+        source.stream()
+            .filter(entry -> entry.event() instanceof ReportEvent.ReportSectionSaved)
+            .toList();
+    if (byEntry.isEmpty() || saved.isEmpty()) {
+      return Map.of();
+    }
+    RestrictedWords words = words();
+    String key = ReportEvent.ReportSectionSaved.TEXT;
+    Map<Long, JournalEvent> sections = new HashMap<>();
+    for (JournalEntry entry : saved) {
+      if (entry.event().answers().getOrDefault(key, new Value.Nil()).open()
+              instanceof Value.Text text
+          && words.areIn(text.text())) {
+        sections.put(
+            entry.sequence(),
+            entry
+                .event()
+                .withAnswers(Map.of(key, new Value.Text(words.withholdFrom(text.text())))));
+      }
+    }
+    return sections;
+  }
+
+  /** Returns the journal with {@link RestrictedWords#MARKER} in place of each restricted answer. */
+  public Journal markIn(List<JournalEntry> journal) {
+    return byEntry.isEmpty()
+        ? Journal.of(journal)
+        : Journal.of(journal.stream().map(this::marked).toList());
+  }
+
+  private JournalEntry marked(JournalEntry entry) {
+    if (!byEntry.containsKey(entry.sequence()) || entry.event().attachedFile().isPresent()) {
+      return entry;
+    }
+    Map<String, Value> answers = new HashMap<>(entry.event().answers());
+    answers.replaceAll(
+        (question, answer) ->
+            covers(entry.sequence(), question) ? new Value.Text(RestrictedWords.MARKER) : answer);
+    return with(entry, entry.event().withAnswers(answers));
   }
 
   private JournalEntry withoutRestricted(JournalEntry entry) {
@@ -162,6 +279,10 @@ public final class RestrictedContent {
                       || restriction.questions().contains(id));
       event = entry.event().withAnswers(answers);
     }
+    return with(entry, event);
+  }
+
+  private static JournalEntry with(JournalEntry entry, JournalEvent event) {
     // Any other flag may quote an answer.
     List<EntryFlag> flags =
         entry.verdict().marks().stream()

@@ -124,8 +124,26 @@ public record ReleasableFiles(
                                     version.sequence(),
                                     document.name(),
                                     Optional.of(version.number()))));
+    Set<Long> restricted = restrictedFiles();
     return Stream.concat(approved, withDocument ? Stream.empty() : attachedToStep(documents))
+        .filter(file -> !restricted.contains(file.sequence()))
         .toList();
+  }
+
+  /** Returns the entries that attach a restricted file, or another copy of one. */
+  private Set<Long> restrictedFiles() {
+    Set<Long> restricted =
+        RestrictedContent.in(entries.stream().map(KnownEntry::entry).toList()).sequences();
+    Set<String> hashes =
+        entries.stream()
+            .filter(known -> restricted.contains(known.sequence()))
+            .map(ReleasableFiles::hashOf)
+            .filter(hash -> !hash.isEmpty())
+            .collect(Collectors.toSet());
+    return entries.stream()
+        .filter(known -> restricted.contains(known.sequence()) || hashes.contains(hashOf(known)))
+        .map(KnownEntry::sequence)
+        .collect(Collectors.toSet());
   }
 
   private boolean isMain(ReviewDocument document) {
@@ -148,11 +166,9 @@ public record ReleasableFiles(
         attached.stream()
             .flatMap(known -> known.event().attachedFile().flatMap(AttachedFile::replaces).stream())
             .collect(Collectors.toSet());
-    Set<Long> restricted =
-        RestrictedContent.in(entries.stream().map(KnownEntry::entry).toList()).sequences();
+
     return attached.stream()
         .filter(known -> !replaced.contains(known.sequence()))
-        .filter(known -> !restricted.contains(known.sequence()))
         .filter(known -> !hashOf(known).isEmpty() && !hashes.contains(hashOf(known)))
         .map(known -> new Releasable(known.sequence(), "Document", Optional.empty()));
   }
@@ -177,7 +193,13 @@ public record ReleasableFiles(
                       .formatted(version.orElseThrow().number(), document.get().name()))
               .withRemedy("Select it, or attach a corrected version and have that signed off."));
     }
-    if (!all(draft.answer()).stream()
+    if (draft.files().stream().anyMatch(restrictedFiles()::contains)) {
+      problems.add(
+          Reason.input(
+                  "files",
+                  "A selected file cannot be published, because an agency has restricted it.")
+              .withRemedy("Leave it out, or ask the agency to lift the restriction."));
+    } else if (!all(draft.answer()).stream()
         .map(Releasable::sequence)
         .toList()
         .containsAll(draft.files())) {

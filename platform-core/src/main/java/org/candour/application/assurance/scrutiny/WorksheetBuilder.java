@@ -36,6 +36,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
@@ -150,20 +151,28 @@ final class WorksheetBuilder {
                 answers(review.type().referral().questions(), opened),
                 "No further details."));
       } else if (entry.isActive() && entry.event() instanceof ProgressEvent.StepDone done) {
-        review.type().step(done.step()).ifPresent(step -> sections.add(agencyReturn(step, done)));
+        review
+            .type()
+            .step(done.step())
+            .ifPresent(step -> sections.add(agencyReturn(step, entry.sequence(), done)));
       }
     }
     return sections;
   }
 
-  private Section agencyReturn(Step step, ProgressEvent.StepDone done) {
+  private Section agencyReturn(Step step, long sequence, ProgressEvent.StepDone done) {
     List<Section.Line> lines = new ArrayList<>();
     if (step instanceof Step.Obligation duty) {
       duty.answers().stream()
           .filter(option -> done.answer().equals(Optional.of(option.id())))
           .forEach(option -> lines.add(new Section.Line("", option.label())));
     }
-    lines.addAll(answers(step.questions(), done));
+    RestrictedContent restricted = RestrictedContent.in(view.history());
+    lines.addAll(
+        lines(
+            step.questions().stream()
+                .map(question -> restricted.labelled(sequence, question.field())),
+            done.answers()));
     return Section.of(
         agency(done.agency().orElseThrow()) + ": " + step.name(),
         lines,

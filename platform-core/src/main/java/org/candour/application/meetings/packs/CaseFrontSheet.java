@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +24,6 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
@@ -69,7 +67,8 @@ record CaseFrontSheet(
    * @param places the position of each part of this pack, by its key
    */
   List<FrontSection> sections(Map<String, Place> places) {
-    List<KnownEntry> entries = Journal.of(view.history()).asOf(made).active().toList();
+    List<KnownEntry> entries =
+        Journal.of(view.withoutRestricted().history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
     sections.add(person());
     sections.add(incident(entries));
@@ -240,9 +239,7 @@ record CaseFrontSheet(
   }
 
   private Stream<KnownEntry> quotable(List<KnownEntry> entries) {
-    Set<Long> restricted = RestrictedContent.in(view.history()).sequences();
-    return entries.stream()
-        .filter(entry -> partOf(entry).isPresent() && !restricted.contains(entry.sequence()));
+    return entries.stream().filter(entry -> partOf(entry).isPresent());
   }
 
   /** Returns the facts and then the answers whose ids match, oldest first. */

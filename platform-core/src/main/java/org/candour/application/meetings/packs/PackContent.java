@@ -34,6 +34,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.proof.ByteString;
@@ -107,7 +108,7 @@ record PackContent(
       Optional<String> decision,
       List<PackedPart> parts,
       Instant made) {
-    List<PackedPart> inFull = parts.stream().filter(part -> part.variant().isEmpty()).toList();
+    List<PackedPart> inFull = parts.stream().filter(PackedPart::isQuotable).toList();
     return new Review(
         parts,
         () -> {
@@ -149,8 +150,10 @@ record PackContent(
         view.reads(review.review()) && !view.family().relatives().isEmpty()
             ? Genogram.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(made)))
             : Optional.empty();
-    return new ReviewPartsBuilder(PackReviewSnapshot.of(view, review, heading, made))
-        .all(genogram, filesInOrder(request, view.id(), view.history()));
+    // The pack's pages have no room for the labels of a later restriction.
+    CaseView packed = view.without(RestrictedContent.in(view.history()).since(made));
+    return new ReviewPartsBuilder(PackReviewSnapshot.of(packed, review, heading, made))
+        .all(genogram, filesInOrder(request, view.id(), packed.history()));
   }
 
   /** Returns the files in the order attached, so that page 1 of a scan precedes page 2. */

@@ -14,6 +14,7 @@ import org.candour.document.pdf.Passage;
  * @param from its author and date
  * @param variant how it differs from the unrestricted version; empty if it does not
  * @param passages its text; empty for a file
+ * @param dispatch whether it only records that the pack was sent, which no new pack includes
  */
 record PackedPart(
     String key,
@@ -23,9 +24,34 @@ record PackedPart(
     String from,
     String variant,
     List<Passage> passages,
-    Optional<FileView> file) {
+    Optional<FileView> file,
+    boolean dispatch) {
+  /** The start of the variant of a return that lacks only its restricted answers. */
+  static final String WITHOUT_RESTRICTED = "without ";
+
   PackedPart {
     passages = List.copyOf(passages);
+  }
+
+  PackedPart(
+      String key,
+      String caseId,
+      String group,
+      String title,
+      String from,
+      String variant,
+      List<Passage> passages,
+      Optional<FileView> file) {
+    this(key, caseId, group, title, from, variant, passages, file, false);
+  }
+
+  PackedPart asDispatch() {
+    return new PackedPart(key, caseId, group, title, from, variant, passages, file, true);
+  }
+
+  /** Whether the front sheet may quote it, apart from any restricted answers. */
+  boolean isQuotable() {
+    return variant.isEmpty() || variant.startsWith(WITHOUT_RESTRICTED);
   }
 
   /** Returns the case that a part's key names; empty for a part of the meeting itself. */

@@ -10,6 +10,7 @@ import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -18,6 +19,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.proof.ByteString;
 
@@ -26,6 +28,8 @@ import org.candour.proof.ByteString;
  * order, the chronology and the files.
  */
 record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
+  private static final String WITHHELD =
+      "Part of this return is withheld, because the agency has restricted it.";
 
   /**
    * Returns all the parts.
@@ -39,7 +43,11 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     genogram.map(this::genogram).ifPresent(parts::add);
     snapshot.review().type().steps().stream()
         .filter(step -> !isBlind(step.id()))
-        .forEach(step -> answered(step.id(), step.rule()).forEach(parts::add));
+        .flatMap(
+            step ->
+                answered(step.id(), step.rule())
+                    .map(part -> sendsPack(step) ? part.asDispatch() : part))
+        .forEach(parts::add);
     new MergedChronology(snapshot).all().forEach(parts::add);
     files.stream()
         .filter(file -> file.of().map(ReviewStepKey::review).map(this::isThisReview).orElse(true))
@@ -61,6 +69,11 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     }
     return snapshot.part(
         "genogram", "Genogram", "", ByteString.utf8(passages.toString()).sha256().hex(), passages);
+  }
+
+  private static boolean sendsPack(Step step) {
+    return step instanceof Step.Obligation duty
+        && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent();
   }
 
   private boolean isThisReview(String review) {
@@ -94,7 +107,8 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->
                 !snapshot.view().redacted().contains(source.sequence())
-                    || snapshot.takenBack().contains(source.sequence()))
+                    || snapshot.takenBack().contains(source.sequence())
+                    || !withheldQuestions(source).isEmpty())
         .sorted(
             Comparator.comparing(
                 source -> source.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))
@@ -131,17 +145,44 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
       source.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
       source.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.text())));
     }
+    String variant = withdrawn ? "back" : "";
+    List<String> withheld = withheldQuestions(source);
+    if (!withdrawn && !withheld.isEmpty()) {
+      passages.add(new Passage.Words(WITHHELD));
+      // The policy may hide further answers from some of these readers.
+      variant =
+          PackedPart.WITHOUT_RESTRICTED
+              + withheld
+              + ByteString.utf8(passages.toString()).sha256().hex();
+    }
     return snapshot.part(
         Long.toString(source.sequence())
             + Optional.ofNullable(snapshot.corrected().get(source.sequence()))
                 .map(at -> "." + at)
                 .orElse(""),
         title(source),
-        (isReturn(source) ? source.stepName() + ", " : "")
+        (isReturn(source) ? receipt(source) : "")
             + source.happened().displayText()
             + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
-        withdrawn ? "back" : "",
+        variant,
         passages);
+  }
+
+  /** Returns the questions of a return that its agency has restricted from this copy. */
+  private List<String> withheldQuestions(PaperSource source) {
+    return snapshot.view().redacted().contains(source.sequence())
+        ? RestrictedContent.in(snapshot.view().history()).questionsIn(source.sequence())
+        : List.of();
+  }
+
+  /** The step is named only if the review asks for several kinds of return. */
+  private String receipt(PaperSource source) {
+    ReviewType type = snapshot.review().type();
+    long kinds =
+        type.steps().stream()
+            .filter(step -> !step.questions().isEmpty() && type.asksForReturn(step))
+            .count();
+    return kinds > 1 ? source.stepName() + ", " : "Received ";
   }
 
   private String title(PaperSource source) {
@@ -149,6 +190,9 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     Optional<String> agency = source.agency().map(snapshot::agency);
     if (agency.isEmpty()) {
       return name;
+    }
+    if (source.step().equals(Paper.REFERRAL)) {
+      return name + " from " + agency.get();
     }
     if (isNilReturn(source)) {
       return "Nil return from " + agency.get();

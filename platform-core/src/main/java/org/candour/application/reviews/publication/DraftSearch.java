@@ -3,6 +3,8 @@ package org.candour.application.reviews.publication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.request.CaseLoader;
@@ -11,7 +13,10 @@ import org.candour.document.inspect.InspectedText;
 import org.candour.document.inspect.TextBlock;
 import org.candour.document.inspect.TextLocation;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 
@@ -50,8 +55,23 @@ record DraftSearch(
         .requireCoveredBy(status.submitted().orElseThrow().matches());
   }
 
-  private ReleaseSearch search(ReleaseView release, PersonId person) {
-    ReleaseDraft draft = release.status().draft().orElseThrow();
+  /** Rolls back if the draft's page or one of its files quotes a restricted answer. */
+  void requireNothingRestricted(ReleaseView release) {
+    RestrictedWords restricted = RestrictedContent.in(opened.journal().entries()).words();
+    for (ReleaseSearch.Source source :
+        release.status().draft().map(draft -> sources(release, draft)).orElse(List.of())) {
+      if (restricted.areIn(
+          source.blocks().stream().map(TextBlock::text).collect(Collectors.joining("\n")))) {
+        throw RollbackException.refused(
+            Reason.integrity(
+                    "draft",
+                    "“" + source.name() + "” quotes an answer that an agency has restricted.")
+                .withRemedy(RestrictedWords.REMEDY));
+      }
+    }
+  }
+
+  private List<ReleaseSearch.Source> sources(ReleaseView release, ReleaseDraft draft) {
     List<JournalEntry> journal = opened.journal().entries();
     List<ReleaseSearch.Source> sources = new ArrayList<>();
     sources.add(
@@ -73,10 +93,16 @@ record DraftSearch(
                 sources.add(
                     ReleaseSearch.Source.ofFile(
                         offered.file().name(), offered.file().id(), texts)));
+    return sources;
+  }
+
+  private ReleaseSearch search(ReleaseView release, PersonId person) {
+    ReleaseDraft draft = release.status().draft().orElseThrow();
+    List<JournalEntry> journal = opened.journal().entries();
     CaseLoader cases = request.data().cases();
     return ReleaseSearch.of(
         new DisclosureCheck(request, person),
-        sources,
+        sources(release, draft),
         cases.identifiersIn(opened.row(), journal).withNames(draft.otherNames()),
         cases
             .identifiersIn(opened.row(), view.caseView().history())

@@ -172,6 +172,9 @@ public class PublicationService {
     if (checked.isPresent()) {
       requireUnchanged(release.status(), checked.get());
       release = search.searched(release);
+      if (release.search().isPresent()) {
+        search.requireNothingRestricted(release);
+      }
     }
     List<JournalEntry> journal =
         cases

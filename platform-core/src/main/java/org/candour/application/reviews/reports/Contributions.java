@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.Attendee;
@@ -23,6 +24,10 @@ import org.candour.engine.assessment.StepStatus;
  * @param absent why each of the other agencies did not, by agency name
  */
 public record Contributions(Map<String, List<String>> contributed, Map<String, String> absent) {
+  private static final String NOT_RECEIVED = "Not received";
+
+  /** How reports in the {@link ReportLayout#QUESTIONS} layout, and their decisions, say it. */
+  private static final String NOT_RECEIVED_FORMERLY = "No return received";
 
   /**
    * Reads the contributions from a review.
@@ -82,14 +87,16 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
           if (ways.contains("Chaired the meeting")) {
             ways.remove("Attended the meeting");
           }
-          Optional.ofNullable(absent.remove(agency)).ifPresent(ways::add);
+          Optional.ofNullable(absent.remove(agency))
+              .map(Contributions::asSentence)
+              .ifPresent(ways::add);
         });
     return new Contributions(contributed, absent);
   }
 
   private static Optional<String> reasonForNoReturn(Step.Obligation duty, Optional<String> answer) {
     if (answer.isEmpty()) {
-      return Optional.of("No return received");
+      return Optional.of(NOT_RECEIVED);
     }
     return duty.answers().stream()
         .filter(option -> option.label().equals(answer.get()) && duty.needsNoDetails(option.id()))
@@ -97,20 +104,39 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
         .findFirst();
   }
 
+  /** Returns a reason as it reads outside the table of returns. */
+  static String asSentence(String reason) {
+    return reason.equals(NOT_RECEIVED) ? "Return not received" : reason;
+  }
+
+  /** Returns text about returns in the wording of the {@link ReportLayout#QUESTIONS} layout. */
+  static String asFormerly(String text) {
+    return text.replace(asSentence(NOT_RECEIVED), NOT_RECEIVED_FORMERLY)
+        .replace(NOT_RECEIVED, NOT_RECEIVED_FORMERLY);
+  }
+
   /** Returns a table of those who contributed and, if there are any, one of those who did not. */
   public List<Passage.Table> tables() {
+    return tables(ReportLayout.NARRATIVE);
+  }
+
+  List<Passage.Table> tables(ReportLayout layout) {
+    boolean former = layout == ReportLayout.QUESTIONS;
+    UnaryOperator<String> worded = text -> former ? asFormerly(text) : text;
     return Stream.of(
             new Passage.Table(
                 "Agencies that contributed",
                 List.of("Agency that contributed", "Contribution"),
                 contributed.entrySet().stream()
-                    .map(row -> List.of(row.getKey(), String.join(". ", row.getValue())))
+                    .map(
+                        row ->
+                            List.of(row.getKey(), worded.apply(String.join(". ", row.getValue()))))
                     .toList()),
             new Passage.Table(
                 "Agencies that did not contribute",
-                List.of("Agency that did not contribute", "Reason"),
+                List.of("Agency that did not contribute", former ? "Reason" : "Return"),
                 absent.entrySet().stream()
-                    .map(row -> List.of(row.getKey(), row.getValue()))
+                    .map(row -> List.of(row.getKey(), worded.apply(row.getValue())))
                     .toList()))
         .filter(table -> !table.rows().isEmpty())
         .toList();

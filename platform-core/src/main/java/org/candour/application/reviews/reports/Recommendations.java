@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.assessment.RestrictedWords;
 
 /** Finds the recommendations in a report's text, so that they become actions without retyping. */
 final class Recommendations {
@@ -36,6 +37,7 @@ final class Recommendations {
                 line ->
                     !line.isEmpty()
                         && !line.equals(Value.Erased.MARKER)
+                        && !line.contains(RestrictedWords.MARKER)
                         && !NOTHING.matcher(line).matches())
             .forEach(found::add);
       }

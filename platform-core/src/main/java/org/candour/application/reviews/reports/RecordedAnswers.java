@@ -76,7 +76,7 @@ public record RecordedAnswers(
     return contributions.absent().isEmpty()
         ? "None"
         : contributions.absent().entrySet().stream()
-            .map(row -> row.getKey() + ": " + row.getValue() + ".")
+            .map(row -> row.getKey() + ": " + Contributions.asSentence(row.getValue()) + ".")
             .collect(Collectors.joining("\n"));
   }
 

@@ -17,12 +17,15 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
@@ -41,6 +44,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
   private static final String NOT_RECORDED = "Not recorded";
   private static final String ACCOUNT_SECTION = "what-happened";
   private static final String PROCEEDINGS = "parallel-proceedings";
+  private static final String REFERRAL_RECEIVED = "Referral received";
 
   /** Returns the tables that come before the section's text. */
   List<Passage.Table> leadingTables(ReportTemplate.Section section) {
@@ -49,12 +53,23 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
     for (ReportTemplate.Listing listing : section.shows()) {
       switch (listing) {
         case CASE_DETAILS -> details.addAll(caseDetails());
-        case DECISION -> details.addAll(decisions());
+        case DECISION -> {
+          details.addAll(decisions());
+          if (layout == ReportLayout.NARRATIVE) {
+            decided()
+                .forEach(
+                    step ->
+                        record
+                            .answers()
+                            .completion(step)
+                            .ifPresent(entry -> details.addAll(dissent(entry.event()))));
+          }
+        }
         case FAMILY -> {
           details.addAll(subject());
           tables.add(relatives());
         }
-        case AGENCIES -> tables.addAll(Contributions.inReport(record, template).tables());
+        case AGENCIES -> tables.addAll(Contributions.inReport(record, template).tables(layout));
         case DECISION_MAKERS -> tables.add(decisionMakers());
         case ACTIONS -> {} // they follow the learning that they respond to
       }
@@ -65,10 +80,19 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
             // the table of relatives replaces a referral's own list of them
             .filter(answer -> !listsRelatives(section) || answer.field().kind() != FieldKind.GROUP)
             .toList();
-    answers.forEach(
-        answer -> details.add(List.of(SectionTextDrafter.label(answer, answers), answer.text())));
+    details.addAll(
+        positionOfAnswers(details),
+        answers.stream()
+            .map(answer -> List.of(SectionTextDrafter.label(answer, answers), answer.text()))
+            .toList());
     tables.add(0, new Passage.Table(section.name(), ReportSection.DETAIL_COLUMNS, details));
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
+  }
+
+  /** The case's own dates, such as the incident's, come before those of the review. */
+  private int positionOfAnswers(List<List<String>> details) {
+    int referral = details.stream().map(row -> row.get(0)).toList().indexOf(REFERRAL_RECEIVED);
+    return layout == ReportLayout.NARRATIVE && referral >= 0 ? referral : details.size();
   }
 
   /** Returns the genogram with ages on a day, if the section lists a family with relatives. */
@@ -140,7 +164,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
               template.recipient() + " reference",
               record.recipientReference(template).orElse(NOT_RECORDED)));
     }
-    rows.add(List.of("Referral received", LondonTime.format(record.review().opened().day())));
+    rows.add(List.of(REFERRAL_RECEIVED, LondonTime.format(record.review().opened().day())));
     for (StepStatus step : record.review().steps()) {
       if (step.step() instanceof Step.Obligation notice
           && notice.recipientNames().contains(template.recipient())
@@ -231,6 +255,24 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
                         + LondonTime.format(step.met().orElseThrow().day())
                         + ")"))
         .toList();
+  }
+
+  private List<List<String>> dissent(JournalEvent decision) {
+    List<String> against =
+        decision.basedOnSitting().stream()
+            .flatMap(sitting -> sitting.votes().stream())
+            .filter(vote -> vote.ballot() == Ballot.NO)
+            .map(vote -> record.personName(vote.person()))
+            .distinct()
+            .toList();
+    if (against.isEmpty()) {
+      return List.of();
+    }
+    String reasons =
+        Optional.ofNullable(decision.answers().get(DecisionEvent.DISSENT))
+            .map(given -> ": " + record.withoutRestricted(given.displayText()))
+            .orElse("");
+    return List.of(List.of("Who disagreed", Sentence.and(against) + reasons));
   }
 
   private Passage.Table decisionMakers() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.reports.ReportContent;
 
@@ -23,6 +24,9 @@ record ReportGaps(ReportContent content, FamilyMember subject) {
     }
     if (section.shows().contains(ReportTemplate.Listing.FAMILY)) {
       unrecordedDetails().ifPresent(gaps::add);
+    }
+    if (text.contains(RestrictedWords.MARKER)) {
+      gaps.add(SectionGap.advice("Restricted words are withheld"));
     }
     if (content.actions().isEmpty() && !Recommendations.in(section.name(), text).isEmpty()) {
       gaps.add(SectionGap.advice("Recommendations have no actions"));

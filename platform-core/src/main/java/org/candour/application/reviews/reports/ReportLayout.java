@@ -2,6 +2,7 @@ package org.candour.application.reviews.reports;
 
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.reports.ReportStatus;
 
 /** How a report is drafted from the record. A submitted report keeps the layout that it had. */
 enum ReportLayout {
@@ -12,6 +13,11 @@ enum ReportLayout {
 
   /** The number that submissions store for {@link #NARRATIVE}. */
   static final int CURRENT = 2;
+
+  /** Returns the layout of the version that is fixed, or else that of a new draft. */
+  static ReportLayout of(ReportStatus status) {
+    return status.fixedVersion().map(ReportLayout::of).orElse(NARRATIVE);
+  }
 
   static ReportLayout of(JournalEntry submission) {
     return submission.event() instanceof ReportEvent.ReportSubmitted submitted

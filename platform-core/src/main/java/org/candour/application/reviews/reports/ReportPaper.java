@@ -20,10 +20,14 @@ final class ReportPaper {
       sections.add(
           SectionedDocument.Section.headed("sign-off", "Sign-off").withText(status(report)));
     }
+    boolean statusOnlyAtEnd = signed && ReportLayout.of(report.status()) == ReportLayout.NARRATIVE;
     String name = report.template().name();
     return new SectionedDocument(
             name + ": " + report.caseView().reference(),
-            List.of("For the " + report.template().recipient() + "\n" + status(report)),
+            List.of(
+                "For the "
+                    + report.template().recipient()
+                    + (statusOnlyAtEnd ? "" : "\n" + status(report))),
             sections)
         .toPaper(
             SectionedDocument.SENSITIVE,

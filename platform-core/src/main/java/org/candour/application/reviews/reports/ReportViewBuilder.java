@@ -16,13 +16,16 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 
 /**
  * Builds a {@link ReportView}. A submitted report is rebuilt from the entries before its
- * submission, so later entries do not change what the chair signed, but an erasure reaches it.
+ * submission, so later entries do not change what the chair signed, but an erasure or a restriction
+ * reaches it.
  */
 record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
 
@@ -37,8 +40,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private ReportView build(CaseView view, ReviewStatus review, ReportTemplate template) {
     ReportStatus status = ReportStatus.of(review.review(), view.history());
-    ReportLayout layout =
-        status.fixedVersion().map(ReportLayout::of).orElse(ReportLayout.NARRATIVE);
+    ReportLayout layout = ReportLayout.of(status);
     List<ReportSection> current =
         sections(ReviewRecord.current(view, review), template, status, layout);
     List<ReportSection> shown =
@@ -108,11 +110,12 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     LocalDate agesOn =
         LondonTime.dayOf(
             status.fixedVersion().map(entry -> entry.metadata().recorded()).orElse(request.now()));
+    RestrictedWords restricted = RestrictedContent.in(opened.journal().entries()).words();
     List<ReportSection> sections = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
       Optional<Value> saved = status.savedText(section.id());
-      String draft = texts.text(section);
-      String text = saved.map(ReportViewBuilder::text).orElse(draft);
+      String draft = restricted.withholdFrom(texts.text(section));
+      String text = saved.map(ReportViewBuilder::text).map(restricted::withholdFrom).orElse(draft);
       sections.add(
           new ReportSection(
               section,

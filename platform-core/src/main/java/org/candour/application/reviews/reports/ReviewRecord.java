@@ -48,7 +48,10 @@ public final class ReviewRecord {
     this.review = review;
     List<JournalEntry> recorded =
         view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList();
-    this.journal = RestrictedContent.in(recorded).removeFrom(recorded);
+    // A later restriction leaves a mark, so that a submitted report does not change silently.
+    this.journal =
+        RestrictedContent.in(view.history())
+            .markIn(RestrictedContent.in(recorded).removeFrom(recorded));
     this.family =
         Family.of(journal, Instant.MAX).withFacts(view.assessment().facts(), view.framework());
     this.answers = new ReviewAnswers(view.framework(), view.assessment().facts(), review, journal);
@@ -118,6 +121,11 @@ public final class ReviewRecord {
         .map(KnownEntry::event)
         .filter(event -> ReviewStepKey.from(event).equals(Optional.of(key)))
         .flatMap(event -> event.basedOnSitting().stream());
+  }
+
+  /** Returns text that a member gave, without any restricted answer that it repeats. */
+  String withoutRestricted(String text) {
+    return RestrictedContent.in(view.history()).words().withholdFrom(text);
   }
 
   String agencyName(String agency) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -18,6 +19,7 @@ import org.candour.engine.reports.ReviewAnswer;
 record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLayout layout) {
 
   private static final String INVOLVEMENT = "involvement";
+  private static final String REASONS = "reasons";
 
   String text(ReportTemplate.Section section) {
     List<ReviewAnswer> answers =
@@ -48,7 +50,9 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
       String listed = RecordedAnswers.absent(Contributions.inReport(record, template));
       answers.removeIf(
           answer ->
-              Sentence.withFullStop(answer.text()).equalsIgnoreCase(Sentence.withFullStop(listed)));
+              Stream.of(listed, Contributions.asFormerly(listed))
+                  .map(Sentence::withFullStop)
+                  .anyMatch(Sentence.withFullStop(answer.text())::equalsIgnoreCase));
       involvement().stream()
           .filter(answer -> !template.draftsFrom(answer.field().id()))
           .forEach(answers::add);
@@ -78,6 +82,10 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportLa
   private String subheading(
       ReviewAnswer answer, ReportTemplate.Section section, List<ReviewAnswer> all) {
     String question = answer.field().label();
+    if (answer.field().id().equals(REASONS)
+        && section.shows().contains(ReportTemplate.Listing.DECISION)) {
+      return "Reasons:";
+    }
     if (!answer.fromAgency()) {
       return question.replaceFirst("\\?$", "").equalsIgnoreCase(section.name())
           ? ""

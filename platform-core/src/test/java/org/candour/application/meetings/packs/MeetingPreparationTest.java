@@ -183,8 +183,13 @@ class MeetingPreparationTest {
     Fixture at = new Fixture(db, Northshire.preparingMeetings(List.of(question)));
     done(at.record("request"));
     assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().openQuestions()).isEmpty();
+    at.createPack();
 
     done(at.send(at.manager));
+
+    assertThat(at.packs.list(at.manager, at.meeting).orElseThrow().newParts())
+        .as("the record of sending it is no late paper")
+        .isZero();
 
     assertThat(at.casework.cases().view(at.manager, at.reference).orElseThrow().history())
         .anyMatch(

@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.RestrictableReturn;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
@@ -61,6 +63,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Northshire;
+import org.candour.engine.PathwayFixtures;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.proof.ByteString;
@@ -93,7 +96,32 @@ class PackServiceTest {
                           Optional.empty())))));
 
   /** A case with a return and a participant from the council. */
-  private record Fixture(PanelFixture panel, String reference, PackTarget of) {
+  private record Fixture(PanelFixture panel, String reference, PackTarget of, Framework framework) {
+    Fixture(PanelFixture panel, String reference, PackTarget of) {
+      this(panel, reference, of, RESTRICTED);
+    }
+
+    /**
+     * A case in which the council has sent a return that it can restrict, and an auditor has
+     * access.
+     */
+    static Fixture withCouncilsReturn(TestStore db) {
+      Fixture plain = on(db);
+      Fixture fixture =
+          new Fixture(
+              plain.panel,
+              plain.reference,
+              plain.of,
+              Northshire.version(
+                  1, LocalDate.of(2026, 1, 1), PathwayFixtures.withRestrictableReturns()));
+      fixture.council().send().grantAccess("auditor");
+      return fixture;
+    }
+
+    RestrictableReturn council() {
+      return new RestrictableReturn(panel, framework, reference);
+    }
+
     static Fixture on(TestStore db) {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("clerk", "council", "agency", Optional.empty());
@@ -116,7 +144,7 @@ class PackServiceTest {
 
     /** Returns the fixture with its clock advanced by these minutes. */
     Fixture later(int minutes) {
-      return new Fixture(panel.minutes(minutes), reference, of);
+      return new Fixture(panel.minutes(minutes), reference, of, framework);
     }
 
     /** A request can be made only by a person without access, so the contact is removed first. */
@@ -141,7 +169,7 @@ class PackServiceTest {
     PackService service() {
       return new PackService(
           panel.db().store(),
-          new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
+          new ReferenceDataCache(new StubPolicyTextService(framework)),
           panel::now,
           VAULT,
           new PackWorkTrigger());
@@ -151,7 +179,7 @@ class PackServiceTest {
       PackWorkTrigger trigger = new PackWorkTrigger();
       new PackPdfGenerator(
               panel.db().store(),
-              new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
+              new ReferenceDataCache(new StubPolicyTextService(framework)),
               panel::now,
               VAULT,
               trigger)
@@ -341,6 +369,43 @@ class PackServiceTest {
   }
 
   @Test
+  void has_a_restricted_answer_for_those_who_decide_and_the_rest_of_the_return_for_others(
+      TestStore db) throws IOException {
+    Fixture ground = Fixture.withCouncilsReturn(db);
+    ground.council().restrict("intelligence", "events");
+    ground.makes();
+
+    assertThat(ground.text("nurse", 1, 1, 99))
+        .contains(RestrictableReturn.SECRET, "Covert", "Intelligence (restricted")
+        .doesNotContain("is withheld");
+    int page = ground.part("manager", "Return from Northshire Council").place().first();
+    assertThat(ground.text("auditor", 1, 1, 99))
+        .contains(
+            RestrictableReturn.OPEN, "Part of this return is withheld", "Received, page " + page)
+        .doesNotContain("neighbour", "Covert");
+  }
+
+  @Test
+  void loses_what_is_restricted_after_it_was_built_from_every_copy_until_it_is_rebuilt(TestStore db)
+      throws IOException {
+    Fixture ground = Fixture.withCouncilsReturn(db);
+    ground.council().restrict("intelligence");
+    ground.makes();
+    assertThat(ground.text("auditor", 1, 1, 99)).contains("Covert");
+
+    Fixture later = ground.later(10);
+    later.council().restrict("intelligence", "events");
+
+    for (String reader : List.of("manager", "auditor")) {
+      assertThat(later.text(reader, 1, 1, 99))
+          .contains(RestrictableReturn.OPEN, "Part of this return is withheld")
+          .doesNotContain("neighbour", "Covert");
+    }
+    later.makes();
+    assertThat(later.text("manager", 1, 1, 99)).contains(RestrictableReturn.SECRET, "Covert");
+  }
+
+  @Test
   void is_hidden_from_others_and_made_only_by_the_business_unit(TestStore db) {
     Fixture ground = Fixture.on(db);
     ground.panel().holds("head", "schools");
@@ -509,7 +574,7 @@ class PackServiceTest {
         .containsSubsequence(
             "Partnership", "Group", "Date and time", "Chair", "Reference", "Decision required");
     assertThat(frontSheet(pack)).contains("Chair: director");
-    assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
+    assertTrue(titles.contains("The referral from Northshire Police"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
     assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
   }

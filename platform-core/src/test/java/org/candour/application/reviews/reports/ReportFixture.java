@@ -38,7 +38,11 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   }
 
   static Framework policy() {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
+    return policy(PathwayFixtures.rapidReview(10), List.of("summary"));
+  }
+
+  /** Returns the policy for a type of review, with the facts drafted from these answers. */
+  static Framework policy(ReviewType plain, List<String> facts) {
     ReportTemplate report =
         new ReportTemplate(
             "Outcome report",
@@ -51,7 +55,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             List.of(
                 section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
                 section("family", List.of(ReportTemplate.Listing.FAMILY), List.of()),
-                section("facts", List.of(), List.of("summary")),
+                section("facts", List.of(), facts),
                 section("analysis", List.of(), List.of()),
                 section("decision", List.of(ReportTemplate.Listing.DECISION), List.of("reasons")),
                 section("agencies", List.of(ReportTemplate.Listing.AGENCIES), List.of()),

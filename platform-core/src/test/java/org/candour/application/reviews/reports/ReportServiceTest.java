@@ -90,6 +90,7 @@ class ReportServiceTest {
         .contains(
             List.of("Our reference", at.decided().reference()),
             List.of("Date of the meeting", "19 January 2026"));
+    assertThat(section(report, "decision").text()).startsWith("Reasons:");
     assertThat(rows(report, "family"))
         .contains(List.of("Sam Reed", "Father", "Not known", "Not known"));
     assertThat(rows(report, "deciders"))
@@ -197,7 +198,13 @@ class ReportServiceTest {
             List.of("Northshire Police", "Made the referral. Sent a return. Attended the meeting"));
     assertThat(tables.get(1).rows())
         .singleElement()
-        .satisfies(row -> assertThat(row).contains("No return received"));
+        .satisfies(row -> assertThat(row).contains("Not received"));
+
+    done(at.save("manager", "analysis", "Written.", 0));
+    at.append("manager", new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director")));
+    assertThat(rows(at.view("manager"), "agencies"))
+        .as("as an earlier release submitted it")
+        .anyMatch(row -> row.contains("No return received"));
   }
 
   @Test

@@ -129,7 +129,7 @@ class DecisionAtMeetingTest {
     assertThat(filled.text("answer-agencies-involved"))
         .contains("Made the referral", "Attended the meeting");
     assertThat(filled.text("answer-agencies-involved") + filled.text("answer-agencies-missing"))
-        .contains("Nil return", "No return received")
+        .contains("Nil return", "Return not received")
         .doesNotContain("Sent a return");
     assertThat(filled.text("answer-who-decided")).contains(page().votes().voters().get(0).label());
     assertThat(filled.text("answer-reasons")).isEmpty();

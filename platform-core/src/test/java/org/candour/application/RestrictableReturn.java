@@ -1,0 +1,100 @@
+package org.candour.application;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+
+/** The council's return, with intelligence and a chronology that it can restrict. */
+public record RestrictableReturn(PanelFixture at, Framework framework, String reference) {
+  public static final String OPEN = "The family moved in May.";
+  public static final String SECRET = "A neighbour is our source. She fears the father.";
+  public static final String EVENT = "Covert visit to the flat.";
+
+  public Casework casework() {
+    return new Casework(
+        at.db().store(), new ReferenceDataCache(new StubPolicyTextService(framework)), at::now);
+  }
+
+  public RestrictableReturn send() {
+    Value events =
+        new Value.Rows(
+            List.of(
+                Map.of(
+                    Chronology.DAY,
+                    new Value.Moment(new OnDate(LocalDate.of(2026, 1, 5))),
+                    Chronology.EVENT,
+                    new Value.Text(EVENT),
+                    Chronology.KEY_EVENT,
+                    new Value.YesNo(true))));
+    at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("council")));
+    PanelFixture.done(
+        casework()
+            .cases()
+            .execute(
+                at.user("manager"),
+                reference,
+                new ProgressCommand.DoStep(
+                    "review-1",
+                    "returns",
+                    Optional.of("council"),
+                    Optional.of("return"),
+                    Map.of(
+                        "note",
+                        new Value.Text(OPEN),
+                        "intelligence",
+                        new Value.Text(SECRET),
+                        "events",
+                        events)),
+                CommandOptions.now().reportedAt(new AtInstant(at.now()))));
+    return this;
+  }
+
+  public void restrict(String... questions) {
+    PanelFixture.done(
+        casework()
+            .returnChanges()
+            .execute(
+                at.user("manager"),
+                reference,
+                new ReturnChangeCommand.RestrictReturn(
+                    "review-1", "returns", "council", Set.of(questions), Set.of()),
+                CommandOptions.now()));
+  }
+
+  /** Lets a person read the case who takes no decision in it. */
+  public void grantAccess(String person) {
+    at.appoint(person, "schools", "agency", Optional.empty());
+    PanelFixture.done(
+        casework()
+            .access()
+            .requestAccess(at.user(person), reference, "An audit.", CommandOptions.now()));
+    PanelFixture.done(
+        casework()
+            .access()
+            .execute(
+                at.user("manager"),
+                reference,
+                new AccessCommand.GiveAccess(
+                    at.user(person).person(), LondonTime.dayOf(at.now()).plusDays(30)),
+                CommandOptions.now()));
+  }
+
+  public CaseView seenBy(String person) {
+    return casework().cases().view(at.user(person), reference).orElseThrow();
+  }
+}
