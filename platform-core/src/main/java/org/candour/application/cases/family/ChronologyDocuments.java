@@ -14,13 +14,14 @@ import org.candour.document.xlsx.SpreadsheetWriter;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.time.PartialDate;
 
-/** The merged chronology of a case as a Word document or a workbook. */
+/** The merged chronology of a case as a Word document or a workbook, without restricted entries. */
 public record ChronologyDocuments(String reference, CaseChronology chronology) {
   private static final String MARKING = "OFFICIAL-SENSITIVE";
-  private static final String PARTIAL = "This includes only the chronologies that you can see.";
+  private static final String PARTIAL =
+      "This leaves out anything that you cannot see, or that an agency has restricted.";
 
   public static ChronologyDocuments of(CaseView view) {
-    return new ChronologyDocuments(view.reference(), CaseChronology.of(view));
+    return new ChronologyDocuments(view.reference(), CaseChronology.of(view.withoutRestricted()));
   }
 
   public GeneratedPaper paper() {

@@ -31,6 +31,8 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.access.Reach;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.validation.Proposal;
 
 /**
@@ -60,6 +62,11 @@ public record DisclosureGate(CommandContext context) {
     for (JournalEntry entry : added) {
       for (SharedPassage passage : passages(texts, entry)) {
         boolean announced = EventTraits.of(entry.event()).reach() == Reach.ANNOUNCED;
+        if (!announced && RestrictedContent.in(journal).words().areIn(passage.text())) {
+          throw RollbackException.refused(
+              Reason.input(passage.field(), "This quotes an answer that an agency has restricted.")
+                  .withRemedy(RestrictedWords.REMEDY));
+        }
         DisclosureCheck.Matches matches =
             (announced ? new DisclosureCheck(context.request(), Actor.SERVICE.person()) : check)
                 .search(passage.text(), passage.scope());
