@@ -64,6 +64,7 @@ public class ArrivalController extends AbstractController {
 
   private FormFlow flow() {
     MeetingView view = openMeeting(body, meeting);
+    require(view.canRecordAttendance());
     return FormFlow.of(form -> page(view))
         .controls(CommandOptionFields.OVERRIDE_REASON)
         .requiredVersion(view.tag());

@@ -55,6 +55,23 @@ class MeetingPageFactoryTest {
 
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
+  void lead_from_a_case_to_its_papers_in_the_pack_that_first_had_them(CasePageFixture scenes) {
+    for (Step.Decision step : scenes.advance().decidedByBodies()) {
+      MeetingView view = scenes.meeting(step);
+      String caseId = view.status().items().get(0).caseId();
+      PackStatus pack = new PackStatus(3, Optional.empty(), true, Map.of(caseId, 2));
+
+      assertThat(
+              Jsoup.parse(
+                      MeetingPages.html(scenes, view, CasePageFixture.NOW, FormData.empty(), pack))
+                  .expectFirst("a:containsOwn(Papers for this item)")
+                  .attr("href"))
+          .endsWith("/packs/2#case-" + view.cases().get(caseId).reference());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_what_a_scrutineer_challenges_and_where_it_is_answered(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       assertThat(

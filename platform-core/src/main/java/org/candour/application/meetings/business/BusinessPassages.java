@@ -17,13 +17,20 @@ public record BusinessPassages(BusinessView view) {
 
   /** Returns the agenda as a table, or empty if there are no items. */
   public Optional<Passage> agenda() {
+    int columns =
+        view.agenda().stream().allMatch(item -> item.item().details().summary().isEmpty()) ? 2 : 3;
     List<List<String>> rows =
         view.agenda().stream()
-            .map(item -> List.of(item.title(), labels(item), item.item().details().summary()))
+            .map(
+                item ->
+                    List.of(item.title(), labels(item), item.item().details().summary())
+                        .subList(0, columns))
             .toList();
     return rows.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Passage.Table("Business", List.of("Item", "Notes", "Summary"), rows));
+        : Optional.of(
+            new Passage.Table(
+                "Business", List.of("Item", "Notes", "Summary").subList(0, columns), rows));
   }
 
   /** Returns an item's origin, kind of business and publicity in one line. */

@@ -27,6 +27,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /** Generates the minutes of each agenda item whose case the reader can access. */
 record MinutesItemGenerator(MinutesGenerator of) {
+  /** The answers that are listed in one table, rather than each under a heading. */
+  private static final Set<String> SHORT_ANSWERS = Set.of("Yes", "No", "Not known");
 
   List<MinutesGenerator.Part> all() {
     Set<String> reviews = new HashSet<>();
@@ -142,8 +144,17 @@ record MinutesItemGenerator(MinutesGenerator of) {
                 + (known.hasEffect()
                     ? ""
                     : "\nThis was reported afterwards and has not taken effect.")));
+    List<List<String>> points = new ArrayList<>();
     for (FormattedAnswer answer : formatted.answers()) {
-      passages.add(new Passage.Answer(answer.label(), answer.answer()));
+      if (SHORT_ANSWERS.contains(answer.answer())) {
+        points.add(List.of(answer.label(), answer.answer()));
+      } else {
+        passages.add(new Passage.Answer(answer.label(), answer.answer()));
+      }
+    }
+    if (!points.isEmpty()) {
+      passages.add(
+          1, new Passage.Table("Points considered", List.of("Point considered", "Answer"), points));
     }
     return passages;
   }

@@ -16,7 +16,7 @@ public final class MinutesPaper {
 
   public static GeneratedPaper of(MinutesView view) {
     List<Passage> passages = new ArrayList<>();
-    passages.add(new Passage.Answer("Partnership", view.caller().framework().name()));
+    passages.add(new Passage.Words(view.caller().framework().name()));
     passages.add(
         new Passage.Words((view.state() == State.CONFIRMED ? "" : "Draft. ") + status(view)));
     view.sent()

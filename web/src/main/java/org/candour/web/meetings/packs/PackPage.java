@@ -1,8 +1,10 @@
 package org.candour.web.meetings.packs;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
@@ -78,6 +80,7 @@ public record PackPage(
   /**
    * One section of the pack.
    *
+   * @param anchor the id of the first section about a case; otherwise empty
    * @param group its group heading; empty if it has none or it was already shown
    * @param pages its page range
    * @param href the download URL if it is an attached file; otherwise empty
@@ -88,6 +91,7 @@ public record PackPage(
   public record Section(
       int number,
       String key,
+      String anchor,
       String group,
       String title,
       String from,
@@ -108,11 +112,13 @@ public record PackPage(
     String number = view.cover().number();
     List<Section> sections = new ArrayList<>();
     String group = "";
+    Set<String> cases = new HashSet<>(Set.of(""));
     for (Part part : progressOnly ? List.<Part>of() : view.parts()) {
       String groupHeading = part.group().equals(group) ? "" : part.group();
       group = part.group().isEmpty() ? group : part.group();
       if (part.shown() || part.place().pages() > 0) {
-        sections.add(section(sections.size() + 1, part, groupHeading, number, layout));
+        String anchor = cases.add(part.caseReference()) ? anchor(part.caseReference()) : "";
+        sections.add(section(sections.size() + 1, part, anchor, groupHeading, number, layout));
       }
     }
     return new PackPage(
@@ -133,6 +139,11 @@ public record PackPage(
         sections);
   }
 
+  /** Returns the id of the place where the papers for a case start. */
+  public static String anchor(String reference) {
+    return "case-" + reference;
+  }
+
   private static Pdf toPdf(Progress file) {
     return new Pdf(
         state(file.state()), file.percent(), file.failure().map(PackFailure::message).orElse(""));
@@ -147,10 +158,11 @@ public record PackPage(
   }
 
   private static Section section(
-      int at, Part part, String group, String number, PackPageLayout layout) {
+      int at, Part part, String anchor, String group, String number, PackPageLayout layout) {
     return new Section(
         at,
         part.key(),
+        anchor,
         group,
         part.shown() ? part.title() : "Paper not available",
         part.from(),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.tenancy.PersonId;
@@ -12,11 +13,14 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.meetings.ChallengeView;
+import org.candour.web.meetings.MeetingPage;
+import org.candour.web.meetings.packs.PackPage;
 
 /**
  * The open item of a meeting, when it is a case.
  *
  * @param caseUrl empty if the user is only invited to the item
+ * @param papersUrl where its papers start in the pack; empty if the user has none to read
  * @param withheld whether the user may not yet know if it has been decided
  * @param outcome empty while the item is open
  * @param caveats the reasons why the outcome cannot be treated as final
@@ -27,6 +31,7 @@ import org.candour.web.meetings.ChallengeView;
 public record CaseItemPanel(
     String step,
     String caseUrl,
+    String papersUrl,
     boolean mustDeclare,
     boolean withheld,
     String outcome,
@@ -37,13 +42,23 @@ public record CaseItemPanel(
     List<Option> invited,
     List<Option> mayBeInvited) {
 
-  static CaseItemPanel of(MeetingView view, ItemStanding item) {
+  static CaseItemPanel of(MeetingView view, ItemStanding item, PackStatus pack) {
     Caller caller = view.caller();
     MeetingView.CaseLabel label = view.label(item).orElseThrow();
     String caseUrl = CaseHeader.url(caller, label.reference());
     return new CaseItemPanel(
         label.stepName(),
         label.opens() ? caseUrl : "",
+        Optional.ofNullable(pack.firstWith().get(item.caseId()))
+            .filter(number -> label.opens() && view.canSeePapers())
+            .map(
+                number ->
+                    MeetingPage.address(view)
+                        + "/packs/"
+                        + number
+                        + "#"
+                        + PackPage.anchor(label.reference()))
+            .orElse(""),
         label.undeclared().contains(caller.user().person()),
         isWithheld(item),
         outcome(view, item),

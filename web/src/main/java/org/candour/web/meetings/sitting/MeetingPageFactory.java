@@ -46,7 +46,8 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
         view().canSeePapers() && !view().status().cancelled() && !screen.agenda().isEmpty()
             ? PapersPanel.of(pack, view().caller(), address)
             : new PapersPanel("", Link.to("", ""));
-    Optional<CaseItemPanel> inCase = screen.openCase().map(item -> CaseItemPanel.of(view(), item));
+    Optional<CaseItemPanel> inCase =
+        screen.openCase().map(item -> CaseItemPanel.of(view(), item, pack));
     return new SittingPage(
         view().status().bodyName(),
         address,

@@ -26,13 +26,19 @@ public final class MeetingPages {
 
   /** Renders it with its first case open. */
   public static String html(CasePageFixture scenes, MeetingView view, Instant now, FormData data) {
+    return html(scenes, view, now, data, PackStatus.NONE);
+  }
+
+  /** The same, with a pack. */
+  public static String html(
+      CasePageFixture scenes, MeetingView view, Instant now, FormData data, PackStatus pack) {
     ItemStanding item = view.status().items().get(0);
     Optional<DecisionPage> decision =
         DecisionForm.of(view, item, scenes.view(), now)
             .filter(form -> DecisionForm.mayBeShown(view, item, now, data))
             .map(form -> form.model(new FormView(data, List.of(), "")));
     return html(
-        MeetingScreen.of(view, Optional.empty(), "", now), data, decision, Optional.empty());
+        MeetingScreen.of(view, Optional.empty(), "", now), data, decision, Optional.empty(), pack);
   }
 
   /** Renders it with an item of ordinary business open. */
@@ -58,19 +64,21 @@ public final class MeetingPages {
         Optional.empty(),
         business
             .item(item)
-            .map(open -> ItemPage.of(business, open, List.of(), List.of(), List.of())));
+            .map(open -> ItemPage.of(business, open, List.of(), List.of(), List.of())),
+        PackStatus.NONE);
   }
 
   private static String html(
       MeetingScreen screen,
       FormData data,
       Optional<DecisionPage> decision,
-      Optional<ItemPage> business) {
+      Optional<ItemPage> business,
+      PackStatus pack) {
     FormPage page =
         new FormPage(
             "meetings/meeting.vm",
             MeetingPage.layout(screen.view().caller(), screen.view()),
-            new MeetingPageFactory(screen, PackStatus.NONE, "").page(data, "", decision, business));
+            new MeetingPageFactory(screen, pack, "").page(data, "", decision, business));
     return TestPageRenderer.html(FormFlow.of(form -> page).show(data));
   }
 }
