@@ -193,7 +193,13 @@ final class CanaryScenarios {
     steps.callMeeting("rapid-review-meeting", "rapid-review", "$OVERRIDE_REASON");
     steps.attend(
         Map.of("@DECIDER", "health", "marie-lennox", "local-authority", "jo-stanton", "police"));
-    steps.decide("alternative", Map.of(), "$OVERRIDE_REASON");
+    steps.decideWithDissent(
+        "alternative",
+        List.of(
+            CanarySteps.vote("@DECIDER", "health", "aye"),
+            CanarySteps.vote("marie-lennox", "local-authority", "aye"),
+            CanarySteps.vote("jo-stanton", "police", "no")),
+        "$OVERRIDE_REASON");
     dudley.onCase(
         ENDORSER,
         "{'do': 'endorse', 'review': 'review-1', 'step': 'independent-chair', 'outcome':"

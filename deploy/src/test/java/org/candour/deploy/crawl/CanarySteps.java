@@ -279,15 +279,30 @@ final class CanarySteps {
 
   /** The meeting decides, with these members voting in favour. */
   void decide(String option, Map<String, String> voters, String overrideReason) {
-    subject.onMeeting(
-        UNIT,
-        "{'do': 'decide-item', 'item': '%s', 'option': '%s', 'answers': %s, 'votes': %s, 'why': '%s'}",
-        subject.id("item"),
+    decide(
         option,
-        subject.answers(subject.id("step"), option, Canary.DECISION_REASONS),
         voters.entrySet().stream()
             .map(voter -> vote(voter.getKey(), voter.getValue(), "aye"))
             .toList(),
+        "",
+        overrideReason);
+  }
+
+  /** The meeting decides with these votes, of which at least one is against. */
+  void decideWithDissent(String option, List<String> votes, String overrideReason) {
+    decide(option, votes, ", 'dissentReasons': '$DISSENT_REASONS'", overrideReason);
+  }
+
+  private void decide(String option, List<String> votes, String dissent, String overrideReason) {
+    subject.onMeeting(
+        UNIT,
+        "{'do': 'decide-item', 'item': '%s', 'option': '%s', 'answers': %s, 'votes': %s, 'why': '%s'"
+            + dissent
+            + "}",
+        subject.id("item"),
+        option,
+        subject.answers(subject.id("step"), option, Canary.DECISION_REASONS),
+        votes,
         overrideReason);
     String place = subject.entryWith(Canary.DECISION_REASONS).path("place").asText();
     subject.remember("decision entry", place);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.deploy.launch.TestClock;
@@ -40,7 +41,7 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   @TestFactory
   Stream<DynamicTest> refusals() {
-    return Stream.of(atMeeting(), inCase(), inPublic())
+    return Stream.of(atMeeting(), inCase(), inReport(), inPublic())
         .flatMap(List::stream)
         .map(
             refusal ->
@@ -97,34 +98,10 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   private static List<Refusal> atMeeting() {
     RawHttpUser unit = RawHttpUser.signedIn(baseUrl(), "diane-whitlock");
-    String day = TestClock.today().minusDays(1).toString();
-    String record =
-        created(
-            unit,
-            KENT + "/cases",
-            """
-        {'type': 'rapid-review', 'agency': 'county-council', 'facts': {'child-name': 'Tobin Ashgrove', 'born': '2020-01-01', 'incident-on': '%1$s',
-        'council-aware': '%1$sT10:00:00Z', 'panel-notified': true, 'panel-notified-on': '%1$s', 'abuse': 'suspected', 'died': false,
-        'seriously-harmed': true, 'place': 'our-area', 'normally-resident': true, 'looked-after': false},
-        'answers': {'what-happened': 'Injured.', 'initial-assessment': 'Serious.', 'national-reference': 'NP-1'}}"""
-                .formatted(day));
-    String meeting =
-        created(
-            unit,
-            KENT + "/bodies/rapid-review-group/meetings",
-            "{'startsAt': '" + TestClock.today() + "', 'mode': 'in-room'}");
-    String item =
-        item(
-            done(
-                unit,
-                meeting + "/entries",
-                "{'do': 'list-item', 'reference': '"
-                    + last(record)
-                    + "', 'review': 'review-1', 'step': 'decision'}"));
-    done(
-        unit,
-        meeting + "/entries",
-        "{'do': 'arrive', 'person': 'amara-cole', 'seat': 'local-authority', 'as': 'member', 'mode': 'in-room'}");
+    AtMeeting listed = AtMeeting.of(unit, "Tobin Ashgrove");
+    String record = listed.record();
+    String meeting = listed.meeting();
+    String item = listed.item();
     RawHttpUser school = RawHttpUser.signedIn(baseUrl(), "joanna-reeve");
     done(
         unit,
@@ -168,6 +145,109 @@ class SameRulesIT extends AbstractHttpTestCase {
             Binds.CURRENT_VERSION,
             () -> unit.post(page(meeting) + "/attendance", "chair", "amara-cole"),
             entry(unit, meeting, "{'do': 'take-chair', 'person': 'amara-cole'}")));
+  }
+
+  /** A Kent case on the agenda of today's meeting, at which Amara Cole has arrived. */
+  private record AtMeeting(String record, String meeting, String item) {
+    static AtMeeting of(RawHttpUser unit, String child) {
+      String day = TestClock.today().minusDays(1).toString();
+      String record =
+          created(
+              unit,
+              KENT + "/cases",
+              """
+        {'type': 'rapid-review', 'agency': 'county-council', 'facts': {'child-name': '%2$s', 'born': '2020-01-01', 'incident-on': '%1$s',
+        'council-aware': '%1$sT10:00:00Z', 'panel-notified': true, 'panel-notified-on': '%1$s', 'abuse': 'suspected', 'died': false,
+        'seriously-harmed': true, 'place': 'our-area', 'normally-resident': true, 'looked-after': false},
+        'answers': {'what-happened': 'Injured.', 'initial-assessment': 'Serious.', 'national-reference': 'NP-1'}}"""
+                  .formatted(day, child));
+      String meeting =
+          created(
+              unit,
+              KENT + "/bodies/rapid-review-group/meetings",
+              "{'startsAt': '" + TestClock.today() + "', 'mode': 'in-room'}");
+      String item =
+          AbstractHttpTestCase.item(
+              done(
+                  unit,
+                  meeting + "/entries",
+                  "{'do': 'list-item', 'reference': '"
+                      + last(record)
+                      + "', 'review': 'review-1', 'step': 'decision'}"));
+      done(
+          unit,
+          meeting + "/entries",
+          "{'do': 'arrive', 'person': 'amara-cole', 'seat': 'local-authority', 'as': 'member', 'mode': 'in-room'}");
+      return new AtMeeting(record, meeting, item);
+    }
+  }
+
+  private static List<Refusal> inReport() {
+    RawHttpUser unit = RawHttpUser.signedIn(baseUrl(), "diane-whitlock");
+    AtMeeting listed = AtMeeting.of(unit, "Isaura Penwarden");
+    String record = listed.record();
+    RawHttpUser scrutineer = RawHttpUser.signedIn(baseUrl(), "imran-qureshi");
+    done(
+        unit,
+        record + "/access/entries",
+        "{'do': 'declare', 'person': 'amara-cole', 'declarations': ['no-conflict', 'confidentiality']}");
+    done(
+        unit,
+        record + "/entries",
+        "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['county-council']}");
+    for (String step :
+        List.of(
+            "national-notification'",
+            "summaries-requested'",
+            "collated', 'answers': {'information-refused': false}",
+            "papers-sent', 'answers': {'referral-in-pack': true, 'notification-in-pack': true, 'returns-in-pack': true}")) {
+      done(
+          unit,
+          record + "/entries",
+          "{'do': 'do-step', 'review': 'review-1', 'basis': 'report', 'step': '" + step + "}");
+    }
+    done(unit, listed.meeting() + "/entries", "{'do': 'take-chair', 'person': 'amara-cole'}");
+    String texts =
+        Stream.of(
+                "reasons national-review-reasons children-safe case-facts agencies-involved agencies-missing who-decided learning learning-spread more-learning action-taken recommendations"
+                    .split(" ", -1))
+            .map(id -> "'" + id + "': 'Considered.', ")
+            .collect(Collectors.joining());
+    String ticks =
+        Stream.of(
+                "improvements recurrent-themes agencies-together panel-suggested one-agency no-agency several-areas institutional-setting national-review considered-against minuted"
+                    .split(" ", -1))
+            .map(id -> "'" + id + "': true, ")
+            .collect(Collectors.joining());
+    RawHttpResponse decided =
+        entry(
+                unit,
+                listed.meeting(),
+                "{'do': 'decide-item', 'item': '"
+                    + listed.item()
+                    + "', 'option': 'lcspr', 'why': 'It is urgent.', 'answers': {"
+                    + texts
+                    + ticks
+                    + "'other-reviews': 'none'}, 'votes': [{'person': 'amara-cole', 'seat': 'local-authority', 'ballot': 'aye'}]}")
+            .apply(RELEASED);
+    assertThat(decided.status()).as(decided.body()).isEqualTo(200);
+    done(
+        scrutineer,
+        record + "/entries",
+        "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
+    String report = record + "/reviews/review-1/report";
+    return List.of(
+        new Refusal(
+            "challenge before you send the report",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(page(report), "do", "submit", "chair", "amara-cole"),
+            version ->
+                unit.api(
+                    "POST",
+                    report + "/entries",
+                    "{'do': 'submit-report', 'chair': 'amara-cole'}",
+                    ApiVersionFallbacks.HEADER,
+                    version)));
   }
 
   private static List<Refusal> inCase() {

@@ -27,7 +27,9 @@ import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
@@ -68,6 +70,23 @@ class HomeServiceTest {
     at.onCase(
         "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police", "icb")));
     return reference;
+  }
+
+  @Test
+  void the_next_meeting_is_one_of_a_group_that_the_person_sits_on(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    for (String body : List.of("forum", "panel")) {
+      AtInstant starts =
+          new AtInstant(PanelFixture.TEN.plusSeconds(body.equals("panel") ? 3600 : 0));
+      PanelFixture.done(
+          at.casework()
+              .meetings()
+              .call(at.user("manager"), body, starts, MeetingMode.IN_ROOM, CommandOptions.now()));
+    }
+
+    assertThat(home(at, "manager").meetings()).hasSize(2);
+    assertThat(home(at, "nurse").nextMeeting().orElseThrow().meeting().body()).isEqualTo("panel");
+    assertThat(home(at, "officer").nextMeeting()).isEmpty();
   }
 
   @Test
