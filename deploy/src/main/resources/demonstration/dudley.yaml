@@ -60,12 +60,11 @@
     - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-5 10:00, answers: { records-clause: true, letter-outline: true } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-5 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-2 13:00, answers: { basic-facts: "Two calls to the home in the last year, both for shouting.", involvement: Officers did not record seeing Ruby or her brother on either visit., records-secured: true, records-keeper: Records manager } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-1 10:00, answers: { basic-facts: A child in need plan had ended three months before., involvement: A social worker called every fortnight until then., records-secured: true, records-keeper: "Head of service, quality assurance" } }
     - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T+4 09:30, mode: remote }
     - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review }
-    - { by: angela-dunn, do: do-step, review: review-1, step: meeting-date-set }
 
 - what: a practice review was decided and the national panel has not answered yet
   lines:
@@ -97,7 +96,7 @@
     - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-16 15:00, answers: { records-clause: true, letter-outline: true } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-16 15:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-13 10:00, answers: { basic-facts: "Tyler had missed two health assessments.", involvement: A nurse for children in care saw him twice a year., records-secured: true, records-keeper: Records lead } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-12 10:00, answers: { basic-facts: "Tyler went missing forty times in ten months.", involvement: A social worker saw him every month., records-secured: true, records-keeper: Children's records } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-10 16:00, answers: { basic-facts: "Thirty-one missing reports, and two return-home interviews.", involvement: A different officer dealt with each report., records-secured: true, records-keeper: Records manager } }
@@ -115,11 +114,8 @@
       basis: report
       happened: T-8 14:40
       answers:
-        facts-reviewed: The chronology of the three agencies, and the return-home interviews.
         immediate-danger: false
-        immediate-action: The other young people named in the returns were seen within a day.
-        improvement-potential: How missing episodes are joined up across the region.
-        template-agreed: true
+        reasons: The criteria are met. A review could show how missing episodes are joined up across the region.
     - { by: angela-dunn, do: do-step, review: review-1, step: template-to-panel, basis: report, happened: T-7 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: others-informed, basis: report, happened: T-7 11:00 }
     - { by: robert-okafor, do: endorse, review: review-1, step: independent-chair, outcome: endorses, answers: { comment: The reasons are clear and the scope is right. } }
@@ -156,7 +152,7 @@
     - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-12 10:00, answers: { records-clause: true, letter-outline: true } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-12 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-9 10:00, answers: { basic-facts: Maisie was not brought to five appointments., involvement: Three services each discharged her without telling the health visitor., records-secured: true, records-keeper: Records lead } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-8 10:00, answers: { basic-facts: An early help plan closed eight months ago., involvement: The plan closed because Kirsty withdrew her consent. Health services were not consulted., records-secured: true, records-keeper: Children's records } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: not-involved, basis: report, happened: T-8 15:00 }
@@ -174,11 +170,11 @@
       basis: report
       happened: T-2 11:30
       answers:
-        facts-reviewed: Maisie weighed 10 kg on admission. No professional had seen her for eight months, although three services had recorded missed appointments.
         immediate-danger: false
-        immediate-action: Maisie and Logan are living with their aunt under interim care orders. Logan has had a medical examination.
-        improvement-potential: The criteria are met. A review could show how missed appointments are shared between services, and what happens when a parent withdraws from early help.
-        template-agreed: true
+        reasons: The criteria are met. Maisie was seriously harmed by neglect while known to several services.
+    - { by: angela-dunn, report section: what-happened, review: review-1, text: "Maisie was admitted to hospital severely underweight and with untreated tooth decay. She weighed 10 kg. No professional had seen her for eight months, although three services had recorded missed appointments." }
+    - { by: angela-dunn, report section: immediate-safety, review: review-1, text: "Maisie and Logan are with foster carers under interim care orders, and Maisie is gaining weight. Logan has had a medical examination. No further action is needed now." }
+    - { by: angela-dunn, report section: local-review, review: review-1, text: "The criteria are met. A review could show how missed appointments are shared between services, and what happens when a parent withdraws from early help." }
     - { by: angela-dunn, report section: daily-life, review: review-1, text: "Maisie has few words, and spent most days at home. Logan told his teacher that he gave her his packed lunch. Her speech delay made it harder for her to be heard." }
     - { by: angela-dunn, report section: learning, review: review-1, text: "A child who is not brought to an appointment should not be discharged until the health visitor has been told. We will send a briefing to all clinics this month." }
     - { by: angela-dunn, report section: national-review, review: review-1, text: "We do not recommend a national review. The themes are well covered by earlier national reviews of neglect." }
@@ -203,7 +199,6 @@
         lead-consulted-on: T-81
         authorised-by: safeguarding-lead
         authoriser: Head of adult safeguarding
-        sent-how: service
         care-needs: true
         working-concern: true
     - { by: angela-dunn, do: decide, review: review-1, step: screening, option: complete, basis: report, happened: T-79 10:00 }
@@ -224,16 +219,24 @@
     - { by: angela-dunn, at: panel, do: decide-item, item: $item, option: sar, answers: { reasons: "Agencies knew that Doreen was refusing care, and none assessed her capacity." }, basis: report, happened: T-68 11:00 }
     - { by: angela-dunn, do: decide, review: review-1, step: sar-decision, option: sar, answers: { reasons: I accept the panel's recommendation. }, basis: report, happened: T-66 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-65 10:00 }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, basis: report, happened: T-64 11:00 }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, basis: report, happened: T-63 11:00 }
     - { by: angela-dunn, attach: Terms of reference.docx, review: review-1, step: terms-of-reference, document: review-terms, says: ["The review covers the last 18 months.", "It asks how agencies assessed mental capacity, and who was co-ordinating."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: terms-of-reference, basis: report, happened: T-62 10:00 }
     - { by: angela-dunn, do: record-candidate, review: review-1, name: Celia Norris, address: celia-norris@example.org, quote: "6000", basis: report, happened: T-60 10:00 }
     - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Celia Norris, reason: She is independent and has led similar reviews., basis: report, happened: T-60 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: first-meeting, basis: report, happened: T-55 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-55 14:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-54 10:00 }
+    - { by: angela-dunn, do: add-practitioner, details: { name: Moira Kendal, role: District nurse, organisation: Community health services } }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: interviews, member: practitioner-1, outcome: done, basis: report, happened: T-44 11:00 }
     - { by: angela-dunn, attach: Adult social care management review.docx, review: review-1, step: imrs-returned, agency: dudley-council, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
-    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-30 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true }, basis: report, happened: T-30 10:00 }
     - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
-    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-30 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true }, basis: report, happened: T-30 10:00 }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-25 11:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-33 14:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-12 14:00 }
     - { by: celia-norris, attach: Overview report Adult D.docx, review: review-1, step: draft-report, document: review-report, says: ["4.2 District nurses were turned away four times.", "6.1 No agency assessed capacity."] }
     - { by: celia-norris, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+7, message: "Please check the facts about your own agency, and whether the findings are fair." }
     - { by: farah-aziz, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Paragraph 4.2, text: "Our records show five visits, not four. The fifth was on a Sunday." }
@@ -260,7 +263,6 @@
         lead-consulted-on: T-106
         authorised-by: safeguarding-lead
         authoriser: Head of adult safeguarding
-        sent-how: service
         care-needs: true
         working-concern: true
     - { by: angela-dunn, do: decide, review: review-1, step: screening, option: complete, basis: report, happened: T-104 10:00 }
@@ -281,16 +283,25 @@
     - { by: angela-dunn, at: panel, do: decide-item, item: $item, option: sar, answers: { reasons: "Three agencies knew of the fire risk, and each closed the case." }, basis: report, happened: T-93 11:00 }
     - { by: angela-dunn, do: decide, review: review-1, step: sar-decision, option: sar, answers: { reasons: I accept the panel's recommendation. }, basis: report, happened: T-91 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-90 10:00 }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, basis: report, happened: T-89 11:00 }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, basis: report, happened: T-88 11:00 }
     - { by: angela-dunn, attach: Terms of reference.docx, review: review-1, step: terms-of-reference, document: review-terms, says: ["The review covers the last 18 months.", "It asks how agencies assessed mental capacity, and who was co-ordinating."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: terms-of-reference, basis: report, happened: T-87 10:00 }
     - { by: angela-dunn, do: record-candidate, review: review-1, name: Celia Norris, address: celia-norris@example.org, quote: "6000", basis: report, happened: T-85 10:00 }
     - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Celia Norris, reason: She is independent and has led similar reviews., basis: report, happened: T-85 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: first-meeting, basis: report, happened: T-80 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-80 14:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-79 10:00 }
+    - { by: angela-dunn, do: add-practitioner, details: { name: Owen Tate, role: Housing officer, organisation: Housing } }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: interviews, member: practitioner-1, outcome: done, basis: report, happened: T-69 11:00 }
     - { by: angela-dunn, attach: Adult social care management review.docx, review: review-1, step: imrs-returned, agency: dudley-council, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
-    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-55 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true }, basis: report, happened: T-55 10:00 }
     - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
-    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-55 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true }, basis: report, happened: T-55 10:00 }
+    - { by: angela-dunn, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-50 11:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-58 14:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-36 14:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: panel-meets, basis: report, happened: T-15 14:00 }
     - { by: celia-norris, attach: Overview report Adult K.docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported twice."] }
     - { by: celia-norris, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+2 }
     - { by: denise-harper, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Paragraph 3.4, text: It was reported three times. }
@@ -300,7 +311,7 @@
     - { by: celia-norris, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: Corrected in version 2. }
     - { by: celia-norris, attach: Overview report Adult K (revised).docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported three times."] }
     - { by: celia-norris, attach: Summary report Adult K.docx, review: review-1, step: draft-report, document: review-summary, says: ["Fire risk should always be shared with the fire service."] }
-    - { by: celia-norris, do: do-step, review: review-1, step: draft-report, answers: { overview-report: true, draft-summary: true } }
+    - { by: celia-norris, do: do-step, review: review-1, step: draft-report }
     - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 10:00, mode: in-room }
     - { by: angela-dunn, at: final, do: list-item, reference: $case, review: review-1, step: final-draft }
 
@@ -312,6 +323,8 @@
       basis: report
       happened: T-40
       facts: { adult-name: Harold Nightingale, born: P81Y4M, incident-on: T-48, in-area: true, adult-died: true, adult-abuse: suspected, adult-abuse-serious: true }
+      relatives:
+        - details: { name: Edith Nightingale, relationship: sister, born: P78Y2M, household: false }
       answers:
         raised-by: professional
         evidence: Harold was found at home after refusing care visits for six weeks. Three services had raised concerns about self-neglect.
@@ -321,7 +334,6 @@
         lead-consulted-on: T-41
         authorised-by: safeguarding-lead
         authoriser: Denise Harper
-        sent-how: service
         care-needs: true
         working-concern: true
     - { by: angela-dunn, review: review-1, basis: report, happened: T-39, do: decide, step: screening, option: complete }
@@ -335,3 +347,4 @@
     - { by: angela-dunn, at: panel, do: take-chair, person: denise-harper, basis: report, happened: T-12 10:01 }
     - { by: denise-harper, at: panel, do: decide-item, item: $item, option: sar, basis: report, happened: T-12 11:00, answers: { reasons: No agency took the lead when the visits stopped. } }
     - { by: robert-okafor, review: review-1, basis: report, happened: T-8, do: decide, step: sar-decision, option: sar, answers: { reasons: The criteria in section 44 are met. } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-7 14:00 }

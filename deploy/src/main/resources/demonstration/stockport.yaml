@@ -70,6 +70,7 @@
     - { by: fiona-grant, do: take-part, agency: health-services, person: lucy-hartley, contact: true }
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports, agency: childrens-social-care, answer: report, basis: report, happened: T-27 16:00 }
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports, agency: health-services, answer: report, basis: report, happened: T-25 16:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports, agency: police-service, answer: report, basis: report, happened: T-24 16:00 }
     - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-18 10:00, mode: in-room, basis: report, happened: T-35 09:00 }
     - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, basis: report, happened: T-35 09:10 }
     - { by: ben-yardley, at: panel, do: arrive, person: paul-ashdown, as: member, mode: in-room, seat: social-care, basis: report, happened: T-18 10:00 }
@@ -86,9 +87,6 @@
       happened: T-18 11:45
       answers:
         reasons: Amelia died, abuse is suspected, and there is concern about how agencies worked together.
-        new-learning: What happens between a first and a second hospital visit.
-        proportionate-response: Consideration of a Serious Case Review.
-        good-practice: The health visitor's notes were exact and prompt.
     - { by: paul-ashdown, do: decide, review: review-1, step: service-director-recommendation, option: scr-required, answers: { reasons: "The criteria are met, and no other review would reach the learning." } }
 
 - what: a Multi-Agency Learning Review that gathers its chronologies
@@ -134,17 +132,14 @@
       basis: report
       happened: T-46 15:20
       answers:
-        reasons: Three agencies could have shared what they knew.
-        new-learning: Weekend handover.
-        proportionate-response: A Multi-Agency Learning Review of two meetings.
-        good-practice: The call handler kept Jordan talking.
+        reasons: Three agencies could have shared what they knew, and there is new learning about weekend handover. The call handler did well to keep Jordan talking.
         review-chair: Head of youth offending service
         issues: Handover, online harm, and what families are told.
         terms-of-reference: The six months before the incident.
         period-from: T-190
         period-to: T-64
-        first-meeting: T-12
-        second-meeting: T+10
+        first-meeting: T+10
+        second-meeting: T+25
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [police-service, education-service, youth-offending] }
     - { by: fiona-grant, do: take-part, agency: police-service, person: alan-dixon, contact: true }
     - { by: fiona-grant, do: take-part, agency: education-service, person: sadia-rahman, contact: true }

@@ -172,15 +172,13 @@ examples:
       steps: { scoping-sent: met, meeting-date-set: open, pack-shared: open, rapid-review: open }
 
   scoping-letter:
-    name: The scoping letter asks every agency to secure its records, and is late if sent on the third day
+    name: The scoping letter needs no confirmations, and is late if sent on the third day
     rules: [DU-H-02, DU-L-04, DU-L-09]
     from: child-referred
     rows:
-      - { when: { at: 2026-03-04, do: scoping-sent, answers: { records-clause: no } }, then: { refused: [DU-L-04] } }
-      - { when: { at: 2026-03-04, do: scoping-sent, without: records-clause }, then: { refused: [DU-L-04] } }
+      - { when: { at: 2026-03-04, do: scoping-sent, without: [records-clause, letter-outline] }, then: { marked: { note: none } } }
+      - { name: An integration says that its own letter left out the request to secure records, when: { at: 2026-03-04, do: scoping-sent, answers: { records-clause: no } }, then: { refused: [DU-L-04] } }
       - { when: { at: 2026-03-05, do: scoping-sent }, then: { marked: { late: [DU-H-02] } } }
-      - { when: { at: 2026-03-04, do: scoping-sent, answers: { letter-outline: no } }, then: { marked: { note: [DU-L-09] } } }
-      - { when: { at: 2026-03-04, do: scoping-sent, without: letter-outline }, then: { marked: { note: [DU-L-09] } } }
 
   scoping-goes-to-all:
     name: The scoping letter goes to every agency involved
@@ -296,23 +294,19 @@ examples:
     then: { refused: [DU-C-01], says: the health partner }
 
   record-of-the-meeting:
-    name: The record covers the facts, immediate action, possible improvements and the decision, on a template agreed at the meeting
+    name: The meeting must say whether immediate action is needed, and leaves the rest to the report
     rules: [DU-G-03, DU-G-04, DU-E-10]
     from: meeting-day
     rows:
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: facts-reviewed }, then: { refused: [DU-G-03] } }
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-action }, then: { refused: [DU-G-03] } }
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: improvement-potential }, then: { refused: [DU-G-03] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: [reasons, facts-reviewed, immediate-action, improvement-potential, template-agreed] }, then: { steps: { rapid-review: met } } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-danger }, then: { refused: [DU-E-10] } }
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes } } }
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: template-agreed }, then: { refused: [DU-G-04] } }
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { template-agreed: no } }, then: { refused: [DU-G-04] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes, reasons: The criteria are met. } } }
 
   for-the-national-panel:
-    name: The meeting can record its view on a national review, the learning so far and any agency that did not take part
+    name: An integration can still answer, with the decision, the questions that are left to the report
     rules: [DU-G-03, DU-G-04]
     from: meeting-day
-    when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { national-review: The issues are local., learning-spread: A briefing for schools., agencies-missing: All took part. } }
+    when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { facts-reviewed: A scald., immediate-action: None is needed., improvement-potential: Earlier help., template-agreed: yes, national-review: The issues are local., learning-spread: A briefing for schools., agencies-missing: All took part. } }
     then: { steps: { rapid-review: met } }
 
   alternative-considered:
@@ -542,7 +536,7 @@ examples:
     when: { at: 2026-03-02, by: mental-health, refer: safeguarding-adult-review }
     then:
       marked: { note: none }
-      due: { DU-H-08: "2026-04-13, 2026-04-27", DU-H-09: not running, DU-H-10: not running }
+      due: { DU-H-08: 2026-04-27, DU-H-09: not running, DU-H-10: not running }
       steps: { screening: open, panel-chair-screening: waits, scoping-sign-off: waits, scoping-sent: waits, scoping-returned: waits, sar-recommendation: waits, sar-decision: waits }
 
   the-public-goes-to-the-worker:
@@ -570,14 +564,14 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: authoriser }, then: { refused: [DU-F-06] } }
 
   sent-securely:
-    name: A referral must be sent through the service or by secure email
+    name: A referrer is not asked how the referral was sent, but an integration can still say
     rules: [DU-F-09]
     review: safeguarding-adult-review
     rows:
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: sent-how } }
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { sent-how: service } } }
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { sent-how: secure-mail } } }
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { sent-how: other } }, then: { refused: [DU-F-09] } }
-      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: sent-how }, then: { refused: [DU-F-09] } }
 
   asked-and-only-warned:
     name: A referral is accepted with a warning if the adult has no care needs or there is no concern about joint working
@@ -1008,16 +1002,11 @@ examples:
       - { when: { by: housing, do: imrs-returned }, then: { steps: { imrs-returned: open } } }
       - { when: { by: housing, do: imrs-returned, answers: { author-independent: no } }, then: { refused: [DU-L-07] } }
       - { when: { by: housing, do: imrs-returned, without: author-independent }, then: { refused: [DU-L-07] } }
-      - { when: { by: housing, do: imrs-returned, without: terms-answered }, then: { refused: [DU-L-08] } }
-      - { when: { by: housing, do: imrs-returned, without: imr-chronology }, then: { refused: [DU-L-08] } }
-      - { when: { by: housing, do: imrs-returned, without: records-reviewed }, then: { refused: [DU-L-08] } }
-      - { when: { by: housing, do: imrs-returned, without: people-interviewed }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, answers: { terms-answered: none, imr-chronology: none, records-reviewed: none, people-interviewed: none } } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes } } }
       - { name: A section is left to a review that has not been attached, when: { by: housing, do: imrs-returned, answers: { records-reviewed: none }, without: management-review }, then: { refused: [DU-L-08] } }
-      - { name: Every section is completed on the form, when: { by: housing, do: imrs-returned, without: management-review } }
+      - { name: Every section is completed on the form, when: { by: housing, do: imrs-returned, answers: { terms-answered: Each question is answered., imr-chronology: [{ day: 2026-05-12, event: A home visit. }], records-reviewed: Two visits., people-interviewed: The housing officer. }, without: management-review } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: no } }, then: { refused: [DU-L-08] } }
-      - { when: { by: housing, do: imrs-returned, without: format-kept }, then: { refused: [DU-L-08] } }
 
   imr-chronology-entered:
     name: A chronology on the form gives the date, time, source and outcome of each event, and whether the adult was seen
@@ -1025,7 +1014,7 @@ examples:
     from: imrs-asked
     rows:
       - { when: { by: housing, do: imrs-returned, answers: { imr-chronology: [{ day: 2026-05-12, time: "10:30", source: Tenancy file, event: A home visit., meaning: A repair was ordered., subject-seen: yes, key-event: no }] } } }
-      - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes }, without: [terms-answered, imr-chronology, records-reviewed, people-interviewed] } }
+      - { when: { by: housing, do: imrs-returned, without: [format-kept, terms-answered, imr-chronology, records-reviewed, people-interviewed] } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes }, without: [management-review, terms-answered, imr-chronology, records-reviewed, people-interviewed] }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, answers: { terms-answered: Each question is answered., imr-chronology: [{ day: 2026-05-12, event: A home visit. }], records-reviewed: Two visits., people-interviewed: The housing officer. }, without: format-kept } }
       - { when: { extend: imrs-returned, limit: DU-L-07, until: 2026-12-01 }, then: { due: { DU-L-07: 2026-12-01 } } }
@@ -1067,8 +1056,6 @@ examples:
     rules: [DU-H-15, DU-M-09]
     from: draft-written
     rows:
-      - { when: { at: 2027-01-31, do: draft-report, answers: { overview-report: no } }, then: { marked: { note: [DU-M-09] } } }
-      - { when: { at: 2027-01-31, do: draft-report, without: draft-summary }, then: { marked: { note: [DU-M-09] } } }
       - { when: { at: 2027-01-31, do: draft-report }, then: { marked: { note: none }, steps: { final-draft: open } } }
       - { when: { at: 2027-02-01, do: draft-report }, then: { marked: { note: [DU-H-15], late: none } } }
       - { name: Without the summary, when: { do: draft-report, without: review-summary }, then: { refused: [DU-M-09] } }
@@ -1076,13 +1063,12 @@ examples:
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { refused: [DU-I-07] } }
 
   draft-has-both-parts:
-    name: The overview report is attached, and the reviewer confirms that both parts were sent
+    name: The overview report must be attached, and no one confirms that it was sent
     rules: [DU-M-09]
     from: draft-written
     rows:
       - { when: { do: draft-report, without: review-report }, then: { refused: [DU-M-09] } }
-      - { when: { do: draft-report, without: overview-report }, then: { marked: { note: [DU-M-09] } } }
-      - { when: { do: draft-report, answers: { draft-summary: no } }, then: { marked: { note: [DU-M-09] } } }
+      - { when: { do: draft-report, without: [overview-report, draft-summary] }, then: { marked: { note: none } } }
 
   with-the-panel:
     name: The panel has the draft
@@ -1102,14 +1088,12 @@ examples:
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { steps: { committee-considers: open, actions-agreed: waits } } }
 
   what-the-report-is-like:
-    name: The panel considers whether the report is sound, in plain English and of practical value, and any "no" is flagged
+    name: The panel is not asked to confirm the report's qualities, but a "no" from an integration is flagged
     rules: [DU-M-08]
     from: with-the-panel
     rows:
-      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { marked: { note: none } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: [sound-analysis, plain-english, practical-findings] }, then: { marked: { note: none } } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { sound-analysis: no } }, then: { marked: { note: [DU-M-08] } } }
-      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { plain-english: no } }, then: { marked: { note: [DU-M-08] } } }
-      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { practical-findings: no } }, then: { marked: { note: [DU-M-08] } } }
 
   panel-sends-back:
     name: The panel says what must change when it sends the draft back, and only then
@@ -1119,9 +1103,6 @@ examples:
       - { when: { decide: final-draft, option: sent-back, present: [sar-panel/members], without: changes-needed }, then: { refused: [DU-I-07] } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: changes-needed }, then: { steps: { final-draft: met } } }
       - { when: { decide: final-draft, option: sent-back, present: [sar-panel/members], without: [sound-analysis, plain-english, practical-findings] }, then: { marked: { note: none }, steps: { committee-considers: waits } } }
-      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: sound-analysis }, then: { marked: { note: [DU-M-08] } } }
-      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: plain-english }, then: { marked: { note: [DU-M-08] } } }
-      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: practical-findings }, then: { marked: { note: [DU-M-08] } } }
 
   committee:
     name: The committee supports the final draft or sends it back to the panel
@@ -1395,7 +1376,7 @@ examples:
       - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, plan-agreed: open }, tells: { audit-report: [Quality Assurance and Performance Sub Group, each involved agency] } } }
       - { when: { do: audit-report, without: audit-report-document }, then: { refused: [DU-T-11] } }
       - { when: { do: audit-report, answers: { parts-there: no } }, then: { refused: [DU-T-11] } }
-      - { when: { do: audit-report, without: parts-there }, then: { refused: [DU-T-11] } }
+      - { when: { do: audit-report, without: parts-there }, then: { steps: { audit-report: met } } }
 
   reported-on-a-child:
     name: The findings on a child's case are reported
@@ -1671,7 +1652,7 @@ examples:
     from: template-sent
     given: [{ endorse: national-panel, outcome: endorses }, { do: reviewer-commissioned }]
     when: { do: method-agreed }
-    then: { steps: { practice-draft: open, practice-report: waits, practice-published: waits } }
+    then: { steps: { practice-draft: open, practice-published: waits } }
 
   practice-draft:
     name: The draft must be attached before it is submitted, and practitioners cannot see it
@@ -1685,18 +1666,17 @@ examples:
     rules: [DU-M-05, DU-M-06]
     from: reviewer-at-work
     when: { do: practice-draft }
-    then: { steps: { practice-sign-off: open, practice-report: waits }, drawn: { practice-review-drafts: [practice-draft] }, sees: { practice-review-drafts: [rapid-review-meeting/police, practice-reviewer, business-manager, not west-midlands-police, not housing] } }
+    then: { steps: { practice-sign-off: open, practice-published: waits }, drawn: { practice-review-drafts: [practice-draft] }, sees: { practice-review-drafts: [rapid-review-meeting/police, practice-reviewer, business-manager, not west-midlands-police, not housing] } }
 
   practice-sign-off:
     name: The meeting signs off the draft, or sends it back and says what must change
     rules: [DU-M-05, DU-M-06]
     from: practice-draft-submitted
     rows:
-      - { when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { steps: { practice-report: open }, sees: { practice-review-drafts: [west-midlands-police, not housing] } } }
-      - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { practice-draft: open, practice-sign-off: waits, practice-report: waits } } }
+      - { when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { steps: { practice-published: open }, sees: { practice-review-drafts: [west-midlands-police, not housing] } } }
+      - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { practice-draft: open, practice-sign-off: waits, practice-published: waits } } }
       - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { refused: [DU-M-06] } }
       - { when: { decide: practice-sign-off, option: signed-off, by: practice-reviewer }, then: { refused: [DU-M-06] } }
-      - { when: { do: practice-report, why: There is no time to wait. }, then: { refused: [DU-M-06] } }
 
   practice-draft-revised:
     name: The meeting can sign off a new version of the report
@@ -1707,22 +1687,17 @@ examples:
     then: { steps: { practice-sign-off: met } }
 
   on-the-standard-template:
-    name: The report is on the standard template
+    name: No one is asked to confirm that the report is complete, but an integration can still do so
     rules: [DU-M-06]
-    from: reviewer-at-work
-    given: [{ reach: practice-report }]
+    from: report-written
     rows:
-      - { when: { do: practice-report }, then: { steps: { practice-published: open } } }
-      - { when: { do: practice-report, answers: { on-template: no } }, then: { refused: [DU-M-06] } }
-      - { when: { do: practice-report, without: on-template }, then: { refused: [DU-M-06] } }
-      - { when: { do: practice-report, by: housing }, then: { refused: [DU-M-06] } }
-      - { when: { do: practice-published }, then: { refused: [DU-P-01] } }
+      - { then: { steps: { practice-report: not asked, practice-published: open } } }
+      - { when: { do: practice-report, answers: { on-template: yes, report-says: Invented. } }, then: { steps: { practice-report: met, practice-published: open } } }
 
   report-written:
-    name: The report is written
-    from: reviewer-at-work
-    given: [{ reach: practice-report }]
-    when: { do: practice-report, answers: { report-says: Invented. } }
+    name: The report is signed off
+    from: practice-draft-submitted
+    when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }
 
   published-in-full:
     name: The report is published in full, or the reason for not doing so is recorded
@@ -1775,7 +1750,7 @@ examples:
     name: Until it is published, the report is a draft that only the partners and the Business Manager can see
     rules: [DU-M-04, DU-M-05]
     from: report-written
-    given: [{ involve: [housing] }]
+    given: [{ involve: [housing] }, { do: practice-report, answers: { report-says: Invented. } }]
     then: { drafts: [practice-review-drafts, practice-review-report], sees: { practice-review-report: [rapid-review-meeting/police, business-manager, not housing, not sar-reviewer] }, drawn: { practice-review-report: [practice-report] } }
 
   two-of-three-have-seen-it:

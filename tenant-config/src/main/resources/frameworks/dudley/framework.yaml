@@ -8,20 +8,11 @@ in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Fourth version. Questions, guidance and rules are reworded in plain English. Each step has a name for the task and a name for its
-  completion. An agency can again confirm that its attached individual management review is complete, instead of answering each section.
-  A draft report without its overview or summary is recorded and flagged rather than refused. Scoping returns can list key events, and
-  chronologies say whether the person was seen. A practice review is due to be published within 6 months, as Working Together requires.
-  Preparatory tasks close once the decision is made. Reviews are divided into stages. The report to the national Panel is drafted from
-  the case record. GP surgeries are added as an agency. Sending a request to agencies completes that task.
-  Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
-  version or sends the draft back.
-  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
-  No reviewer is commissioned before the national Panel responds. A delayed review needs reasons and monthly updates.
-  Agencies can give notice of a single-agency review.
-  A date of becoming aware cannot be before the incident.
-  A multi-agency audit can cover several children or adults, with one learning event, report and action plan.
-  The Independent Chair can ask a nominated senior professional to notify the family of a Safeguarding Adult Review.
+  Fifth version. The Rapid Review meeting records its outcome, its reasons, whether immediate action is needed and whether an alternative
+  review would suit. Everything else is written once, in the report, which starts from the referral and cannot be signed off without it.
+  No one is asked to confirm what the record shows, such as how a referral was sent or that a signed-off report is complete. Other
+  confirmations become guidance beside the work. An agency that attaches its management review no longer has to answer its sections too.
+  An adult's referral asks the name first. The SAR Panel has one due date, at eight weeks. No deadline, quorum or notice is removed.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -94,6 +85,7 @@ outside:
 facts:
   nominee-tells-family: { name: "The nominated senior professional will notify the family, instead of the Independent Chair", takes: yes or no, personal: no }
   child-name: { name: Name of the child, takes: short text }
+  adult-name: { name: Name of the adult, takes: short text }
   born: { name: Date of birth, takes: date }
   incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
   council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
@@ -101,7 +93,6 @@ facts:
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed: { name: The child was seriously harmed, takes: yes or no, personal: no }
   looked-after: { name: The child was looked after, takes: yes or no, personal: no }
-  adult-name: { name: Name of the adult, takes: short text }
   in-area: { name: The adult is in the Dudley area, takes: yes or no, personal: no }
   adult-died: { name: The adult died, takes: yes or no, personal: no }
   adult-abuse: { name: Abuse or neglect of the adult, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
@@ -276,6 +267,7 @@ case duties:
     tells: [education-secretary, ofsted]
     even when closed: yes
     set by case: The framework does not set a deadline.
+    guidance: ["Notify them whenever a looked-after child dies, whether or not abuse or neglect is known or suspected."]
   family-promises:
     duty: Promises to the family kept
     task: Keep a promise to the family
@@ -364,6 +356,7 @@ reviews:
         level: refuse
         also carries: [DU-K-01]
         tells: national-panel
+        guidance: ["Use the Panel's online form for serious incidents, then record here that it was sent."]
         asks:
           panel-reference: { name: National Panel reference, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no }
         set by case: The framework does not set a deadline.
@@ -382,8 +375,9 @@ reviews:
         cites: Framework, Securing of records
         level: refuse
         tells: [every agency involved]
+        guidance: ["Agencies cannot read the referral, so outline it in your message and explain the purpose of the scoping.", "The request email asks agencies to secure their records. If you write to them another way, ask them yourself."]
         asks:
-          records-clause: { name: Does the letter ask agencies to secure their records?, hint: The request email asks them to do so., takes: yes or no, personal: no, must be: yes, rule: DU-L-04 }
+          records-clause: { name: Does the letter ask agencies to secure their records?, hint: The request email asks them to do so., takes: yes or no, personal: no, must be: yes, rule: DU-L-04, replaced by: the record }
           letter-outline:
             name: Does the letter outline the referral and explain the purpose of the scoping?
             hint: Agencies cannot read the referral, so outline it in your message to them.
@@ -394,6 +388,7 @@ reviews:
             says: The letter briefly outlines the referral and explains the purpose of the scoping.
             cites: Framework, Initial scoping
             level: warn
+            replaced by: guidance
         limits:
           - rule: DU-H-02
             says: The scoping template and letter are sent within 2 working days of receiving the referral.
@@ -430,6 +425,7 @@ reviews:
         cites: Framework, Initial scoping
         level: remind
         answers: { return: Template returned, nothing-held: No information available, not-involved: Not involved }
+        guidance: ["Please give this priority. Only the basic facts and the extent of your involvement are needed now."]
         asks:
           basic-facts:
             name: What does your agency know about the child and family?
@@ -478,6 +474,7 @@ reviews:
         cites: Framework, Documentation
         level: warn
         tells: rapid-review-meeting
+        guidance: ["Attach the local authority's serious incident notification to the case, so that it is in the pack."]
         asks:
           referral-form: { name: Is the referral form in the pack?, takes: yes or no, prefill: whether the referral is in the pack, personal: no, must be: yes, rule: DU-M-01 }
           notification: { name: Is the local authority's notification in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
@@ -498,6 +495,7 @@ reviews:
         says: The Rapid Review meeting decides whether to hold a practice review, an alternative review or audit, or no review.
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
+        guidance: ["Review the facts, any immediate action and the potential for improvement. Agree at the meeting what the report to the national Panel will say."]
         limits:
           - rule: DU-H-04
             says: The Rapid Review meeting is held between 7 and 13 working days after receiving the referral.
@@ -527,6 +525,7 @@ reviews:
             says: The meeting reviews the facts, discusses any immediate action, considers the potential for improvement and decides whether to hold a review.
             cites: Framework, The Rapid Review meeting
             level: refuse
+            replaced by: the report
           immediate-danger:
             name: Is immediate action needed to keep children safe?
             takes: yes or no
@@ -535,8 +534,9 @@ reviews:
             says: The meeting discusses whether any immediate action is needed to ensure children's safety.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          immediate-action: { name: "What immediate action is needed, and what learning should be shared now?", hint: Enter “none” if there is none., takes: text, rule: DU-G-03 }
-          improvement-potential: { name: What potential is there to improve how children are safeguarded?, takes: text, rule: DU-G-03 }
+          reasons: { name: What are the reasons for this decision?, takes: text }
+          immediate-action: { name: "What immediate action is needed, and what learning should be shared now?", hint: Enter “none” if there is none., takes: text, rule: DU-G-03, replaced by: the report }
+          improvement-potential: { name: What potential is there to improve how children are safeguarded?, takes: text, rule: DU-G-03, replaced by: the report }
           alternative-considered:
             name: Would an alternative learning review, such as a table-top review, be appropriate?
             takes: text
@@ -546,9 +546,9 @@ reviews:
             says: If the meeting decides against a practice review, it considers whether an alternative form of learning review is appropriate.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text }
-          learning-spread: { name: "What learning has already been identified, and how will it be shared?", hint: This is needed for the report to the national Panel., takes: text }
-          agencies-missing: { name: "Did any agency that you would expect to contribute not take part, and why?", hint: This is needed for the report to the national Panel., takes: text, prefill: agencies that did not take part }
+          national-review: { name: "Is a national review needed, and why?", takes: text, replaced by: the report }
+          learning-spread: { name: "What learning has already been identified, and how will it be shared?", takes: text, replaced by: the report }
+          agencies-missing: { name: "Did any agency that you would expect to contribute not take part, and why?", takes: text, prefill: agencies that did not take part, replaced by: the report }
           template-agreed:
             name: Was the Rapid Review template completed and agreed at the meeting?
             hint: The template covers the child's details, what happened, immediate safety, whether the criteria are met and why, your view on a national review, the learning and how it will be shared, the agencies involved and who made the decision.
@@ -559,6 +559,7 @@ reviews:
             says: The Rapid Review template is completed and agreed at the meeting.
             cites: Framework, The Rapid Review meeting
             level: refuse
+            replaced by: guidance
       template-to-panel:
         duty: Template and letter sent to the national Panel
         task: Send the report to the national Panel
@@ -613,6 +614,7 @@ reviews:
           endorses: { name: Endorses the outcome, then: goes on }
           does-not-endorse: { name: Does not endorse the outcome, then: goes on }
         silence means: waits
+        guidance: ["Read the decision and its reasons. The report can go to the national Panel before you respond."]
         asks:
           comment: { name: Independent Chair's comments, takes: text }
       national-panel:
@@ -654,6 +656,7 @@ reviews:
         after: [{ rapid-review: cspr }, national-panel]
         newly required: yes
         rule: DU-G-06
+        guidance: ["Base the terms of reference on what the Rapid Review found."]
         asks:
           review-terms:
             name: Terms of reference
@@ -677,6 +680,7 @@ reviews:
         level: refuse
         assumed: Like commissioning a reviewer, this follows the national Panel's response. No further information is requested if the Panel accepts the rapid review as complete.
         set by case: The framework does not set a deadline.
+        guidance: ["Ask only the agencies from which the review needs more than their scoping return."]
       fuller-returned:
         duty: Management review returned
         task: Send your management review
@@ -712,9 +716,9 @@ reviews:
         asks:
           review-method: { name: Which methodology was agreed?, takes: text, newly required: yes, rule: DU-G-06 }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member, guidance: ["Include surviving children. Explain how they will be involved and what they can expect."] }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner, guidance: ["Make clear that no one will be blamed for what they did in good faith."] }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
       practice-draft:
         duty: Draft report submitted
@@ -725,6 +729,8 @@ reviews:
         after: [method-agreed]
         newly required: yes
         rule: DU-M-06
+        guidance: ["Use the standard template. Mark the draft as unpublished, and do not share it with practitioners or the public."]
+        phase: Child Safeguarding Practice Review, drafting
         asks:
           review-report:
             name: Review report
@@ -755,18 +761,17 @@ reviews:
         done: Practice review report completed
         event: the report was completed
         who: safeguarding-partner
-        phase: Child Safeguarding Practice Review, drafting
         stage: Review
         after: [method-agreed, { practice-sign-off: signed-off }]
         rule: DU-M-06
         says: The standard report template is used for all practice reviews.
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
-        assumed: The safeguarding partners confirm that the report is complete, because they supervise the reviewer.
+        assumed: The report is complete when the Rapid Review meeting has signed it off.
+        replaced by: the record
         asks:
-          on-template: { name: Does the report use the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06 }
-          report-says: { name: What are the report's findings?, takes: text }
-        set by case: The framework does not set a deadline.
+          on-template: { name: Does the report use the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06, replaced by: the record }
+          report-says: { name: What are the report's findings?, takes: text, replaced by: the record }
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
       family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
       reported: { duty: Review reported to the Learning and Improvement Sub Group, task: Report the review to the Learning and Improvement Sub Group, done: Review reported to the Learning and Improvement Sub Group, who: business-manager, after: [practice-report], rule: DU-N-05, tells: learning-group, any number of times: yes, set by case: The framework does not set a deadline. }
@@ -820,11 +825,11 @@ reviews:
         what-happened:
           name: What happened
           hint: Give the facts and their context in brief. Do not include a long chronology.
-          drafted from: [died, seriously-harmed, abuse, facts-reviewed]
+          drafted from: [died, seriously-harmed, abuse, why-refer, facts-reviewed]
         immediate-safety:
           name: Immediate safety
           hint: Say how this child and any other children are being kept safe now.
-          drafted from: [immediate-danger, immediate-action]
+          drafted from: [immediate-danger, present-safety, immediate-action]
         daily-life:
           name: The child's daily life, voice and identity
           hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
@@ -832,7 +837,7 @@ reviews:
         analysis:
           name: Analysis
           hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
-          drafted from: [why-refer, involvement]
+          drafted from: [basic-facts]
           optional: yes
         learning:
           name: Learning so far
@@ -843,7 +848,7 @@ reviews:
           name: Decision on a local review
           hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
           shows: decision
-          drafted from: [improvement-potential, alternative-considered]
+          drafted from: [reasons, alternative-considered, improvement-potential]
         national-review:
           name: View on a national review
           hint: Say whether the case raises issues that are complex or of national importance, and why.
@@ -933,6 +938,7 @@ reviews:
           says: All referrals for a Safeguarding Adult Review must be submitted securely.
           cites: Framework, Referrals
           level: refuse
+          replaced by: the record
         care-needs: { rule: DU-E-05, must be: yes }
         working-concern: { rule: DU-E-05, must be: yes }
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
@@ -954,6 +960,7 @@ reviews:
           complete: Complete
           incomplete: Incomplete
         if they disagree: not set
+        guidance: ["Check that the referral is complete. It then goes to the chair of the SAR Panel."]
         asks:
           missing-parts:
             name: What information is missing?
@@ -977,7 +984,7 @@ reviews:
         set by case: The framework does not set a deadline.
       panel-chair-screening:
         endorsement: Panel chair's screening
-        task: Screen the referral as panel chair
+        task: Agree or return the screened referral
         done: Referral screened by the panel chair
         on: screening
         who: chair of sar-panel
@@ -988,6 +995,7 @@ reviews:
           agrees: { name: Agrees, then: goes on }
           sends-back: { name: Returns it to the Business Manager, then: goes back }
         silence means: waits
+        guidance: ["The Business Manager has found the referral complete. If you agree, it goes to the Independent Chair to sign off for scoping."]
       scoping-sign-off:
         decision: Independent Chair's sign-off for scoping
         task: Decide whether to sign off the referral for scoping
@@ -1002,6 +1010,7 @@ reviews:
           not-agreed: { name: Not agreed, counts as: no-further-action }
         if they disagree: not set
         set by case: The framework does not set a deadline.
+        guidance: ["The Business Manager and the chair of the SAR Panel have screened the referral. If you agree, agencies are asked what they know."]
       scoping-sent:
         duty: Scoping requested
         task: Request agency returns
@@ -1054,14 +1063,14 @@ reviews:
         cites: Framework, Referrals
         level: refuse
         assumed: The framework mentions only a review or other steps. We have added a discretionary review, for cases that do not meet the criteria, and the option of no review.
+        guidance: ["The panel should meet within six to eight weeks of the referral.", "A review looks for lessons about how agencies worked together. It does not blame anyone, and is not an alternative to a complaint."]
         limits:
           - rule: DU-H-08
             says: The panel meets to decide on a review within six to eight weeks of receiving the request.
             cites: Framework, Timescales
             level: remind
-            assumed: The target is six weeks and the deadline is eight weeks.
+            assumed: The deadline is eight weeks.
             within: 8 weeks
-            target: 6 weeks
             of: referral
         options:
           sar: { name: Safeguarding Adult Review, counts as: statutory-review }
@@ -1172,6 +1181,7 @@ reviews:
         cites: Framework, Process
         level: refuse
         set by case: The framework does not set a deadline.
+        guidance: ["Base the terms of reference on the learning identified in the rapid review."]
         asks:
           review-terms:
             name: Terms of reference
@@ -1210,6 +1220,7 @@ reviews:
         milestone: First meeting
         after: [reviewers-commissioned]
         rule: DU-G-02
+        guidance: ["The reviewers meet the SAR Panel to scope the review. Management reviews and interviews follow."]
         limits:
           - rule: DU-H-13
             says: The reviewers and the SAR Panel meet within four weeks of the reviewers being commissioned.
@@ -1228,6 +1239,7 @@ reviews:
         says: The SAR Panel meets every month throughout a review.
         cites: Framework, Timescales
         level: remind
+        guidance: ["Review progress, address immediate risks, identify learning to share, guide the reviewer and review any drafts."]
         limits: [{ every: month, of: sar-decision, until: sab-sign-off }]
         asks:
           sar-delayed:
@@ -1320,11 +1332,16 @@ reviews:
         cites: Framework, Process
         level: refuse
         assumed: A manager is independent if they were not involved in the case and did not manage anyone who was.
+        guidance: ["The review must address the terms of reference and include a chronology, a review of your records and interviews with the key people. Attach it, or complete every part on this form."]
         asks:
           management-review:
             name: Individual management review
             takes: document
             rule: DU-L-08
+            says: An individual management review must address the terms of reference and include a chronology, a review of recorded information and interviews with the key people involved.
+            cites: Framework, Process
+            level: refuse
+            assumed: Each section can be entered on the form or included in an attached review.
             template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             hint: Needed unless you answer every part on this form.
             covers: [terms-answered, imr-chronology, records-reviewed, people-interviewed]
@@ -1333,23 +1350,17 @@ reviews:
             name: How does your review address the terms of reference?
             takes: text
             or none: Covered in the attached review
-            unless answered: format-kept
-            rule: DU-L-08
-            says: An individual management review must address the terms of reference and include a chronology, a review of recorded information and interviews with the key people involved.
-            cites: Framework, Process
-            level: refuse
-            assumed: Each section can be entered on the form or included in an attached review.
-          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
-          records-reviewed: { name: What do your records show?, takes: text, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
-          people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
+          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, or none: Covered in the attached review }
+          records-reviewed: { name: What do your records show?, takes: text, or none: Covered in the attached review }
+          people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: Covered in the attached review }
           format-kept:
             name: Does the attached review address the terms of reference and include a chronology, a review of records and interviews?
-            hint: If you are attaching the full review, answer this instead of the four questions above. Otherwise, leave it blank.
+            unless answered: terms-answered
             takes: yes or no
             personal: no
             must be: yes
-            unless answered: terms-answered
             rule: DU-L-08
+            replaced by: guidance
         set by case: The SAR Panel sets the deadline.
         day set by: [sar-panel, business-manager]
       draft-report:
@@ -1366,6 +1377,7 @@ reviews:
         says: The overview report and draft summary are presented to the SAR Panel, then to the Board to agree the actions, and then to the partnership for oversight.
         cites: Framework, Process
         level: refuse
+        guidance: ["The report should give a sound analysis of what happened, why, and what action is needed. It should be in plain English, with findings of practical value."]
         asks:
           review-report:
             name: Overview report
@@ -1388,7 +1400,8 @@ reviews:
             says: A review produces an overview report and a draft summary report.
             cites: Framework, Process
             level: warn
-          draft-summary: { name: Has the draft summary been sent to the SAR Panel?, takes: yes or no, personal: no, must be: yes, rule: DU-M-09 }
+            replaced by: the record
+          draft-summary: { name: Has the draft summary been sent to the SAR Panel?, takes: yes or no, personal: no, must be: yes, rule: DU-M-09, replaced by: the record }
         limits:
           - rule: DU-H-15
             says: The draft final report is presented to the SAR Panel five months after the review is commissioned.
@@ -1411,6 +1424,7 @@ reviews:
         level: refuse
         options: { recommended: Agreed and recommended, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        guidance: ["The report should give a sound analysis of what happened, why, and what action is needed. It should be in plain English, with findings of practical value."]
         asks:
           review-report: { name: Overview report, takes: document, rule: DU-I-07, signs off: draft-report }
           review-summary: { name: Summary report, takes: document, rule: DU-I-07, signs off: draft-report }
@@ -1425,8 +1439,9 @@ reviews:
             says: The report should provide a sound analysis of what happened, why, and what action is needed. It should be written in plain English and contain findings of practical value.
             cites: Framework, Learning
             level: warn
-          plain-english: { name: Is the report written in plain English?, takes: yes or no, personal: no, for: recommended, must be: yes, rule: DU-M-08 }
-          practical-findings: { name: Are the findings of practical value to organisations and professionals?, takes: yes or no, personal: no, for: recommended, must be: yes, rule: DU-M-08 }
+            replaced by: guidance
+          plain-english: { name: Is the report written in plain English?, takes: yes or no, personal: no, for: recommended, must be: yes, rule: DU-M-08, replaced by: guidance }
+          practical-findings: { name: Are the findings of practical value to organisations and professionals?, takes: yes or no, personal: no, for: recommended, must be: yes, rule: DU-M-08, replaced by: guidance }
         set by case: After the draft report is presented and before the SAR Committee meets.
       committee-considers:
         endorsement: SAR Committee's view on the final draft
@@ -1529,6 +1544,7 @@ reviews:
         rule: DU-I-06
         tells: dspp-executive
         set by case: The framework does not set a deadline.
+        guidance: ["The Board has agreed the actions. The Executive receives them for oversight."]
       actions-monitored:
         duty: Progress on actions reported to the Board
         task: Report progress on actions to the Board
@@ -1612,6 +1628,7 @@ reviews:
           cites: Framework, Learning
           level: refuse
         rule: DU-I-09
+        guidance: ["Publish on the local authority's website. Partners may also publish the report on their own."]
         limits:
           - rule: DU-H-20
             says: The report is published seven months after the review is commissioned.
@@ -1724,6 +1741,7 @@ reviews:
         cites: Framework, Multi Agency Case File Audits
         level: refuse
         answers: { return: Form returned, nothing-held: No information available }
+        guidance: ["Answer from your agency's own perspective, using only its records."]
         asks:
           audit-answers:
             name: Your answers to the audit questions
@@ -1771,6 +1789,7 @@ reviews:
         also carries: [DU-O-01, DU-O-02, DU-O-03]
         makes: learning event
         set by case: The framework does not set a deadline.
+        guidance: ["Each invited agency must send its most suitable manager, auditor or lead practitioner, who then shares the findings in that agency."]
       audit-report:
         duty: Audit report sent to the sub group and the agencies
         task: Send the audit report
@@ -1785,10 +1804,11 @@ reviews:
         level: refuse
         also carries: [DU-N-04]
         tells: [quality-assurance-group, each involved agency]
+        guidance: ["Include the findings, recommendations and a proposed action plan."]
         asks:
           audit-report-document: { name: Audit report, takes: document, newly required: yes, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
           good-practice-found: { rule: DU-O-05, newly required: yes }
-          parts-there: { name: "Does the report include findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11 }
+          parts-there: { name: "Does the report include findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11, replaced by: guidance }
         set by case: The framework does not set a deadline.
       practice-acknowledged:
         duty: Good practice acknowledged
@@ -1872,6 +1892,7 @@ reviews:
         rule: DU-I-11
         tells: the leads of the sub groups
         set by case: The framework does not set a deadline.
+        guidance: ["The leads carry out the plan and report to the chair of the Quality Assurance and Performance Sub Group."]
       plan-monitored:
         duty: Progress on the action plan reported
         task: Report progress on the action plan
@@ -1949,6 +1970,7 @@ reviews:
         needed until: plan-agreed
         rule: DU-T-06
         also carries: [DU-T-05, DU-T-08]
+        guidance: ["Answer from your agency's own perspective, using only its records."]
         limits: [{ rule: DU-T-01, by: { answer: deadline } }]
       concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: business-manager, for each: urgent concern, even when closed: yes, rule: DU-T-09, set by case: Each concern is due on the day it is raised. }
       learning-event:
@@ -1962,6 +1984,7 @@ reviews:
         cites: Framework, Learning Event
         level: refuse
         makes: learning event
+        guidance: ["Each invited agency must send its most suitable manager, auditor or lead practitioner, who then shares the findings in that agency."]
       audit-report:
         duty: Audit report sent to the sub group and the agencies
         task: Write and send the audit report
@@ -1973,6 +1996,7 @@ reviews:
         rule: DU-T-11
         also carries: [DU-N-04]
         tells: [quality-assurance-group, each involved agency]
+        guidance: ["Include the findings, recommendations and a proposed action plan."]
         asks:
           audit-report-document: { name: Audit report, takes: document, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
           main-findings: { name: What are the main findings?, takes: text, rule: DU-T-11 }
@@ -2040,6 +2064,7 @@ reviews:
         after: [plan-agreed]
         rule: DU-I-11
         tells: the leads of the sub groups
+        guidance: ["The leads carry out the plan and report to the chair of the Quality Assurance and Performance Sub Group."]
       plan-monitored:
         duty: Progress on the action plan reported
         task: Report progress on the action plan

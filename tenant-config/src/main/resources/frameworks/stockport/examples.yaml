@@ -192,7 +192,7 @@ examples:
     rules: [ST-D-01]
     from: form-a
     when: { at: 2026-03-03, held: { learning-and-improvement-panel: [2026-04-14, 2026-06-09] } }
-    then: { due: { ST-D-01: "2026-04-14, not running" } }
+    then: { due: { ST-D-01: 2026-04-14 } }
 
   panel-decides:
     name: Only the panel decides the level of review
@@ -215,9 +215,7 @@ examples:
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: second-meeting }, then: { marked: { note: [ST-G-08] } } }
       - { name: The two meetings, when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], answers: { first-meeting: 2026-04-14, second-meeting: 2026-05-12 } }, then: { marked: { note: none } } }
       - { name: One meeting is enough, when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], answers: { first-meeting: 2026-04-14, second-meeting: none } }, then: { marked: { note: none } } }
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: new-learning }, then: { marked: { note: [ST-E-07] } } }
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: proportionate-response }, then: { marked: { note: [ST-E-07] } } }
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: good-practice }, then: { marked: { note: [ST-O-03] } } }
+      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: [new-learning, proportionate-response, good-practice] }, then: { marked: { note: none } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: issues }, then: { marked: { note: [ST-G-08] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: terms-of-reference }, then: { marked: { note: [ST-G-08] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-from }, then: { marked: { note: [ST-L-03] } } }
@@ -426,8 +424,7 @@ examples:
     given: [{ decide: chair-decision, option: scr }, { reach: scr-scope-agreed }]
     rows:
       - { when: { do: scr-scope-agreed }, then: { steps: { scr-draft: open } } }
-      - { when: { do: scr-scope-agreed, without: scr-method }, then: { refused: [ST-G-02] } }
-      - { when: { do: scr-scope-agreed, without: scr-terms }, then: { refused: [ST-G-02] } }
+      - { when: { do: scr-scope-agreed, without: [scr-method, scr-terms] }, then: { steps: { scr-scope-agreed: met } } }
       - { when: { do: scr-scope-agreed, without: scr-interviews }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, without: scr-terms-document }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, by: housing }, then: { refused: [ST-G-02] } }
@@ -440,11 +437,11 @@ examples:
     then: { steps: { scr-draft: open, scr-interviews-held: open, scr-conducted: waits, scr-sign-off: waits } }
 
   scr-draft:
-    name: The lead reviewer submits a draft report before the review is recorded as carried out
+    name: The lead reviewer submits a draft report, which shows that the review was carried out
     rules: [ST-G-02]
     from: scr-scoped
     rows:
-      - { when: { by: lead-reviewer, do: scr-draft }, then: { steps: { scr-draft: met, scr-conducted: open, scr-sign-off: waits } } }
+      - { when: { by: lead-reviewer, do: scr-draft }, then: { steps: { scr-draft: met, scr-conducted: met, scr-sign-off: open } } }
       - { when: { do: scr-draft, without: scr-report }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-conducted }, then: { refused: [ST-G-02] } }
 
@@ -654,26 +651,20 @@ examples:
     rules: [ST-G-03]
     from: malr
     rows:
-      - { when: { do: chronologies-combined }, then: { refused: [ST-G-07] } }
       - { when: { do: discussion }, then: { refused: [ST-G-03] } }
       - { name: Giving a reason does not allow a stage to be skipped, when: { do: discussion, why: Everybody is in the building today. }, then: { refused: [ST-G-03] } }
-      - { when: { do: chronologies-combined, why: The skeleton is known. }, then: { refused: [ST-G-07] } }
       - { when: { do: findings }, then: { refused: [ST-I-07] } }
       - { when: { do: findings-reported }, then: { refused: [ST-K-04] } }
       - { when: { do: action-plan-circulated }, then: { refused: [ST-N-01] } }
 
   chronologies-merged:
-    name: The chronologies are combined before the discussion, even if an agency's is outstanding
+    name: No one is asked to combine the chronologies, and an outstanding one does not hold up the discussion
     rules: [ST-G-07]
     from: malr
-    given:
-      - { involve: [housing] }
-      - { do: dates-circulated }
-      - { reach: chronologies }
+    given: [{ involve: [housing] }, { do: dates-circulated }]
     rows:
-      - { when: { do: chronologies-combined }, then: { steps: { chronologies: open, chronologies-combined: met, discussion: open } } }
-      - { when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { chronologies-combined: open, discussion: waits } } }
-      - { when: { by: housing, do: chronologies, answer: not-involved }, then: { steps: { chronologies-combined: open } } }
+      - { then: { steps: { chronologies: open, chronologies-combined: not asked, discussion: open } } }
+      - { name: An integration can still record it, when: { do: chronologies-combined }, then: { steps: { chronologies-combined: met, discussion: open } } }
 
   chronologies-in:
     name: Three agencies have sent their returns, with events in any order
@@ -713,12 +704,12 @@ examples:
     then: { marked: { note: none }, entries: { combined-chronology: [housing 2025-11-20] } }
 
   discussion-held:
-    name: After the open discussion, the report is drafted and a second meeting may be held
+    name: After the open discussion, the report is drafted, and further meetings are not tasks
     rules: [ST-G-03, ST-G-09, ST-D-02]
     from: malr
     given: [{ reach: discussion }]
     when: { do: discussion }
-    then: { steps: { second-discussion: open, further-discussion: waits, malr-draft: open, malr-sign-off: waits, findings: waits } }
+    then: { steps: { second-discussion: not asked, further-discussion: not asked, malr-draft: open, malr-sign-off: waits, findings: waits } }
 
   malr-draft:
     name: The Head of Safeguarding submits a review report or case summary before the findings are agreed
@@ -763,10 +754,10 @@ examples:
     rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06, ST-K-04]
     from: discussed
     rows:
-      - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board], action-plan-circulated: [each involved agency] } } }
+      - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board, Implementation Sub Group, Training Sub Group], action-plan-circulated: [each involved agency] } } }
       - { when: { do: findings, answer: case-summary, answers: { panel-agreed: yes } }, then: { steps: { findings: met } } }
       - { when: { do: findings, answers: { panel-agreed: no } }, then: { refused: [ST-I-07] } }
-      - { when: { do: findings, without: panel-agreed }, then: { refused: [ST-I-07] } }
+      - { when: { do: findings, without: panel-agreed }, then: { steps: { findings: met } } }
       - { when: { do: findings, without: what-must-change }, then: { refused: [ST-N-04] } }
       - { when: { do: findings, without: how }, then: { refused: [ST-N-04] } }
 
@@ -809,13 +800,12 @@ examples:
     then: { drawn: { referral-form: [referral education-service] } }
 
   who-reads-scr-drafts:
-    name: The Board reads a Serious Case Review only once it has been carried out
+    name: The Board reads a Serious Case Review only once its draft is submitted
     rules: [ST-G-02]
     from: scr-scoped
-    given: [{ do: scr-draft }]
     rows:
-      - { then: { sees: { scr-drafts: [head-of-safeguarding, board-administrator, board-chair, lead-reviewer, not safeguarding-board/members, not performance-manager, not housing] }, drawn: { scr-drafts: [scr-draft] }, drafts: [scr-drafts] } }
-      - { when: { do: scr-conducted }, then: { sees: { scr-drafts: [safeguarding-board/members, not housing] }, drafts: [scr-drafts] } }
+      - { then: { sees: { scr-drafts: [head-of-safeguarding, board-administrator, board-chair, lead-reviewer, not safeguarding-board/members, not performance-manager, not housing] } } }
+      - { when: { do: scr-draft }, then: { sees: { scr-drafts: [safeguarding-board/members, not housing] }, drawn: { scr-drafts: [scr-draft] }, drafts: [scr-drafts] } }
 
   scr-no-longer-a-draft:
     name: A Serious Case Review is no longer a draft once the Board has signed it off
@@ -870,7 +860,7 @@ examples:
     from: discussed
     given: [{ involve: [housing, police-service] }, { do: findings, answer: case-summary }]
     when: { do: action-plan-circulated }
-    then: { steps: { plan-monitored: open, board-told-of-progress: waits, learning-taken-forward: waits }, tells: { plan-monitored: [Quality Assurance and Performance Sub Group], board-told-of-progress: [Stockport Safeguarding Children Board] } }
+    then: { steps: { plan-monitored: open, board-told-of-progress: waits, learning-taken-forward: not asked }, tells: { plan-monitored: [Quality Assurance and Performance Sub Group], board-told-of-progress: [Stockport Safeguarding Children Board] } }
 
   no-family-in-a-learning-review:
     name: Practitioners have a voice in a learning review, but the family is not invited
@@ -970,7 +960,7 @@ examples:
       - { when: { add: accepted action }, then: { steps: { actions-accepted: met } } }
 
   a-second-meeting:
-    name: A further meeting can follow only if a second one was held
+    name: An integration can still record a second meeting, and a further one can follow only if it was held
     rules: [ST-D-02]
     from: discussion-held
     rows:
@@ -981,7 +971,7 @@ examples:
     name: A third meeting is allowed, and is flagged unless a reason is given
     rules: [ST-D-02]
     from: malr
-    given: [{ reach: second-discussion }, { do: second-discussion, answer: held }]
+    given: [{ reach: malr-draft }, { do: second-discussion, answer: held }]
     rows:
       - { when: { do: further-discussion, answer: held }, then: { marked: { note: none } } }
       - { when: { do: further-discussion, answer: held, without: why-another }, then: { marked: { note: [ST-D-02] } } }
@@ -1023,31 +1013,21 @@ examples:
       - { when: { by: audit-and-monitoring/members, do: plan-monitored }, then: { steps: { board-told-of-progress: open } } }
       - { when: { by: quality-assurance/members, do: plan-monitored }, then: { refused: [ST-N-02] } }
 
-  learning-waits-for-the-board:
-    name: The learning goes to the sub groups after the findings are reported to the Board
-    rules: [ST-O-01, ST-O-02]
-    from: plan-circulated
-    rows:
-      - { when: { do: implementation-sub-told }, then: { refused: [ST-O-01] } }
-      - { when: { do: training-sub-told }, then: { refused: [ST-O-02] } }
-
   learning-passed-on:
-    name: The Implementation and Training Sub Groups are each given the learning
+    name: The notice to the Board also gives the learning to the Implementation and Training Sub Groups
     rules: [ST-O-01, ST-O-02]
     from: plan-circulated
-    given: [{ do: findings-reported }]
-    rows:
-      - { when: { do: implementation-sub-told }, then: { steps: { implementation-sub-told: met, training-sub-told: open }, tells: { implementation-sub-told: [Implementation Sub Group] } } }
-      - { when: { do: training-sub-told }, then: { steps: { implementation-sub-told: open, training-sub-told: met }, tells: { training-sub-told: [Training Sub Group] } } }
+    when: { do: findings-reported }
+    then: { steps: { implementation-sub-told: not asked, training-sub-told: not asked }, tells: { findings-reported: [Stockport Safeguarding Children Board, Implementation Sub Group, Training Sub Group] } }
 
   learning-taken-forward:
-    name: Each agency that was involved says what it did with the learning
+    name: Agencies are not asked what they did with the learning, but an integration can still say
     rules: [ST-N-05]
     from: plan-circulated
     given: [{ do: findings-reported }]
     rows:
-      - { when: { by: housing, do: learning-taken-forward }, then: { steps: { learning-taken-forward: open }, marked: { note: none } } }
-      - { when: { by: housing, do: learning-taken-forward, without: done-with-learning }, then: { marked: { note: [ST-N-05] } } }
+      - { then: { steps: { learning-taken-forward: not asked } } }
+      - { when: { by: housing, do: learning-taken-forward, answers: { done-with-learning: A briefing for staff. } }, then: { marked: { note: none } } }
 
 # Yearly reports, audits, bulletins, courses and logs
 

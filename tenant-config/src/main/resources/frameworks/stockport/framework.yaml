@@ -7,15 +7,11 @@ version: 5
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
-  Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
-  completion. Chronologies say whether the child was seen and mark key events. Reviews are divided into stages. The report to the
-  national Panel is drafted from the case record. Sending a request to agencies completes that task.
-  Terms of reference and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one version or sends the
-  draft back.
-  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
-  A consideration panel meets if the Head of Safeguarding chaired the first panel. A Serious Case Review follows if the national panel
-  overturns a decision. Cases are due at the next panel, and chronologies on the date that was circulated.
-  Audits of several cases are added. The Implementation and Training Sub Groups can have members and meetings.
+  Fifth version. The panel records its decision and reasons and, for a learning review, the conclusion of Form A. Its other questions
+  become guidance. A case has one due date, the next panel in the calendar. No one is asked to confirm what the record shows: that
+  chronologies were combined, that a review was carried out, or what the attached terms of reference say. One notice gives the findings
+  to the Board and the Implementation and Training Sub Groups. Further meetings and taking the learning forward are guidance, not tasks.
+  The referral asks the child's name first. No decision, endorsement or statutory notice is removed.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -277,7 +273,7 @@ reviews:
       says: Any agency may refer a case to the Head of Safeguarding for the panel to consider.
       cites: Policy, Process for Multi-Agency Learning Review
       level: refuse
-      facts: [also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind]
+      facts: [child-name, also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind]
       reason: ST-F-04
       asks:
         reason:
@@ -365,6 +361,7 @@ reviews:
         cites: Policy, Referrals
         level: remind
         set by case: The policy does not set a deadline.
+        guidance: ["The criteria for a Serious Case Review are likely to be met, so the panel needs a report from each agency involved."]
       agency-reports:
         duty: Agency reports returned
         task: Send your agency's report
@@ -394,15 +391,14 @@ reviews:
         cites: Policy, Learning and Improvement Panel
         level: refuse
         assumed: The policy does not list “no review” as an option. The panel may choose it if it gives a reason.
+        guidance: ["Consider whether there is new learning to gain, and what response would be timely and proportionate. Note any good practice in your reasons."]
         limits:
           - rule: ST-D-01
             says: The panel meets every two months, on dates scheduled in advance.
             cites: Policy, Frequency
             level: remind
             assumed: “Bi-monthly” means every two months. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
-            set by case: The case is considered at the next panel meeting.
-            day set by: [head-of-safeguarding, board-administrator]
-          - { rule: ST-D-01, by: next meeting in the calendar of learning-and-improvement-panel }
+            by: next meeting in the calendar of learning-and-improvement-panel
         options:
           scr-consideration: { name: Serious Case Review consideration, counts as: statutory-review-considered }
           malr: { name: Multi-Agency Learning Review, counts as: learning-review }
@@ -421,7 +417,8 @@ reviews:
             says: The panel considers whether there is new learning to be gained, and what response would be timely and proportionate.
             cites: Policy, Purpose
             level: warn
-          proportionate-response: { name: What response would be proportionate?, takes: text, rule: ST-E-07 }
+            replaced by: guidance
+          proportionate-response: { name: What response would be proportionate?, takes: text, rule: ST-E-07, replaced by: guidance }
           good-practice:
             name: What good practice did the panel identify?
             takes: text
@@ -429,6 +426,7 @@ reviews:
             says: The panel aims to identify good practice in every review.
             cites: Policy, Purpose
             level: warn
+            replaced by: guidance
           review-chair:
             name: Who will chair the review?
             takes: short text
@@ -524,6 +522,7 @@ reviews:
           other-form: { name: Review in another form, counts as: learning-review }
           no-scr: { name: No Serious Case Review, counts as: no-further-action }
         if they disagree: not set
+        guidance: ["Scrutinise the panel's information and the Service Director's recommendation. A decision against a Serious Case Review goes to the national panel."]
         asks:
           reasons: { name: What are the reasons for your decision?, takes: text, rule: ST-I-03 }
           method:
@@ -580,6 +579,7 @@ reviews:
         cites: Policy, Serious Case Reviews
         level: refuse
         set by case: The policy does not set a deadline.
+        guidance: ["This panel agrees the methodology, timescales, terms of reference and interviews."]
         asks:
           scr-panel-members:
             name: Who is on the panel?
@@ -598,6 +598,7 @@ reviews:
         stage: Review
         after: [scr-panel-agreed]
         rule: ST-G-02
+        guidance: ["Attach the terms of reference that the review panel agreed, including the methodology and timescales."]
         asks:
           scr-terms-document:
             name: Terms of reference of the Serious Case Review
@@ -605,8 +606,8 @@ reviews:
             rule: ST-G-02
             template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
             linked from: [scr-draft]
-          scr-method: { name: Which methodology will the review use?, takes: text, rule: ST-G-02 }
-          scr-terms: { name: What are the terms of reference?, takes: text, rule: ST-G-02 }
+          scr-method: { name: Which methodology will the review use?, takes: text, rule: ST-G-02, replaced by: the record }
+          scr-terms: { name: What are the terms of reference?, takes: text, rule: ST-G-02, replaced by: the record }
           scr-interviews: { name: Who will be interviewed?, takes: text, rule: ST-G-02 }
         limits:
           - rule: ST-H-02
@@ -624,6 +625,7 @@ reviews:
         after: [scr-scope-agreed]
         newly required: yes
         rule: ST-G-02
+        phase: Serious Case Review, drafting
         asks:
           scr-report:
             name: Serious Case Review report
@@ -639,12 +641,12 @@ reviews:
         done: Serious Case Review carried out
         event: the Serious Case Review was carried out
         who: head-of-safeguarding
-        phase: Serious Case Review, drafting
         stage: Review
         after: [scr-scope-agreed, scr-draft]
         rule: ST-G-02
         set by case: The review panel sets the deadline.
         day set by: [board-chair, board-administrator]
+        done with: scr-draft
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
@@ -754,6 +756,7 @@ reviews:
         after one of: [{ method-endorsed: endorsed }, { chair-decision: other-form }]
         rule: ST-I-04
         set by case: The policy does not set a deadline.
+        guidance: ["Follow the methodology that the Independent Chair agreed. An independent author or chair may be commissioned."]
         asks:
           independent-lead: { name: Who is the independent author or chair?, hint: Leave this blank if none has been commissioned., takes: person }
       other-publication:
@@ -769,6 +772,7 @@ reviews:
         level: refuse
         assumed: The Independent Chair records the Board's choice.
         answers: { publish: Publish it, withhold: Do not publish it }
+        guidance: ["The Board does not have to publish this review, but may choose to in the spirit of openness."]
         asks:
           publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-P-02 }
         set by case: The policy does not set a deadline.
@@ -797,6 +801,7 @@ reviews:
         level: refuse
         answers: { involved: Involved, not-involved: Not involved }
         involves: involved
+        guidance: ["Check your records and reply even if you do not know the family. An agency that was involved is then asked for a chronology."]
         asks:
           representative:
             name: Who will represent your agency at the review?
@@ -852,6 +857,7 @@ reviews:
         rule: ST-G-03
         also carries: [ST-L-02]
         answers: { chronology: Chronology returned, not-involved: Not involved }
+        guidance: ["Cover the period under review. Your entries are combined with those of the other agencies."]
         asks:
           chronology:
             name: Chronology of your agency's involvement
@@ -881,8 +887,8 @@ reviews:
         cites: Policy, Process for Multi-Agency Learning Review
         level: refuse
         assumed: The chronologies can be combined while some are outstanding.
-        set by case: The policy does not set a deadline.
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner }
+        replaced by: the record
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner, guidance: ["Practitioners who worked with the family can be given a voice in the review. Families are not invited."] }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner }
       discussion:
         duty: Open discussion held
@@ -892,23 +898,23 @@ reviews:
         who: head-of-safeguarding
         phase: Multi-Agency Learning Review, discussion
         stage: Review
-        after: [chronologies-combined]
+        after: [dates-circulated, chronologies-combined]
         rule: ST-G-03
         says: The stages of a Multi-Agency Learning Review are, in order, the terms of reference, agency checks, chronologies, an open discussion, agreed findings, a report or summary, and action plans.
         cites: Policy, Multi-Agency Learning Review
         level: refuse
         set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
+        guidance: ["Use the combined chronology as the basis of an open discussion. A review generally takes one or two meetings."]
       second-discussion:
         duty: Second meeting held
         task: Hold a second meeting, if one is needed
         done: Second meeting recorded
         who: head-of-safeguarding
         after: [discussion]
-        needed until: malr-sign-off
-        newly required: yes
         rule: ST-D-02
         answers: { held: Held, not-needed: Not needed }
+        replaced by: guidance
       further-discussion:
         duty: Further meeting held
         task: Hold a further meeting, if one is needed
@@ -930,6 +936,7 @@ reviews:
         after: [discussion]
         newly required: yes
         rule: ST-G-09
+        guidance: ["Set out the key findings, any good practice, and what practice needs to change and how. The report is not published."]
         asks:
           review-report:
             name: Review report or case summary
@@ -987,6 +994,7 @@ reviews:
             personal: no
             must be: yes
             rule: ST-I-07
+            replaced by: the record
         set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
       findings-reported:
@@ -1000,32 +1008,33 @@ reviews:
         says: The findings are reported to the Board, so that each agency knows what is expected of it.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
-        tells: safeguarding-board
+        tells: [safeguarding-board, implementation-sub-group, training-sub-group]
         set by case: The policy does not set a deadline.
+        guidance: ["Agency representatives on the Implementation and Training Sub Groups are expected to take the learning forward in their own agencies and training programmes."]
       implementation-sub-told:
         duty: Learning passed to the Implementation Sub Group
         task: Pass the learning to the Implementation Sub Group
         done: Learning passed to the Implementation Sub Group
         who: head-of-safeguarding
         after: [findings-reported]
-        newly required: yes
         rule: ST-O-01
         says: The Implementation Sub Group spreads the learning.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         tells: implementation-sub-group
+        replaced by: the record
       training-sub-told:
         duty: Learning passed to the Training Sub Group
         task: Pass the learning to the Training Sub Group
         done: Learning passed to the Training Sub Group
         who: head-of-safeguarding
         after: [findings-reported]
-        newly required: yes
         rule: ST-O-02
         says: The Training Sub Group spreads the learning through training.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         tells: training-sub-group
+        replaced by: the record
       action-plan-circulated:
         duty: Action plan circulated
         task: Circulate the action plan
@@ -1073,6 +1082,7 @@ reviews:
         level: remind
         tells: safeguarding-board
         set by case: The policy does not set a deadline.
+        guidance: ["Use an exception or highlight report."]
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: head-of-safeguarding, rule: ST-N-02, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: audit-and-monitoring, rule: ST-N-02, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: ST-N-02 } } }
       learning-taken-forward:
@@ -1086,9 +1096,9 @@ reviews:
         says: Agencies take forward the learning in their own organisations and training programmes.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
+        replaced by: guidance
         asks:
           done-with-learning: { name: How has your agency taken forward the learning?, takes: text, rule: ST-N-05 }
-        set by case: The policy does not set a deadline.
     report:
       name: Case consideration report
       to: national-panel
@@ -1111,7 +1121,7 @@ reviews:
         immediate-safety:
           name: Immediate safety
           hint: Say how this child and any other children are being kept safe now.
-          drafted from: [current-location]
+          drafted from: [current-location, present-safety]
         daily-life:
           name: The child's daily life, voice and identity
           hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
@@ -1130,7 +1140,7 @@ reviews:
           name: Decision on a local review
           hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
           shows: decision
-          drafted from: [new-learning, reasons, proportionate-response]
+          drafted from: [reasons, new-learning, proportionate-response]
         national-review:
           name: View on a national review
           hint: Say whether the case raises issues that are complex or of national importance, and why.

@@ -57,7 +57,7 @@ class ReferralToDecisionIT extends BrowserTest {
     v.press("Record the decision");
     assertTrue(page.title().startsWith("Error: "), page.title());
     assertTrue(page.locator(".govuk-error-summary").textContent().contains("(rule DU-C-01)"));
-    assertEquals("Invented words.", page.locator("[name='answer-facts-reviewed']").inputValue());
+    assertEquals("Invented words.", page.locator("[name='answer-reasons']").inputValue());
     screenshot(page, "inquorate-refused");
 
     v.arrive(meeting, "neil-carver");
@@ -128,7 +128,7 @@ class ReferralToDecisionIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "stockport");
     v.signInAs("Sadia Rahman");
     Map<String, String> facts =
-        Map.of("born", "2014-03-02", "scr-likely", "no", "case-kind", "near-miss");
+        Map.of("child-name", "Child Hazel", "born", "2014-03-02", "scr-likely", "no", "case-kind", "near-miss");
     String aCase =
         v.refers("case-referral", "education-service", BrowserUser.weekdaysAgo(10), facts);
     v.signInAs("Fiona Grant");

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
@@ -98,6 +99,13 @@ class ReportIT extends BrowserTest {
     assertThat(page.locator("#text").inputValue()).isEqualTo("She lived with her aunt.");
     assertAccessible(page);
     user.press("Save and go to the next gap");
+    for (String section :
+        List.of(
+            "what-happened", "immediate-safety", "learning", "local-review", "national-review")) {
+      page.navigate(report + "/sections/" + section);
+      page.locator("#text").fill("Written for the report.");
+      user.press("Save and go to the next gap");
+    }
     user.answer("chair", "jo-stanton");
     user.press("Send for sign-off");
     user.assertShows("Sent to Jo Stanton for sign-off");

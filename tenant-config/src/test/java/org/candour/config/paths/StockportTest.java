@@ -56,9 +56,6 @@ class StockportTest {
   private static Map<String, Value> reasons(Map<String, Value> more) {
     Map<String, Value> all = new HashMap<>(more);
     all.put("reasons", text("Invented reasons."));
-    all.put("new-learning", text("Invented."));
-    all.put("proportionate-response", text("Invented."));
-    all.put("good-practice", text("none"));
     return all;
   }
 
@@ -76,18 +73,19 @@ class StockportTest {
     }
 
     @Test
-    void only_the_head_of_safeguarding_sets_the_panel_date() {
+    void only_the_head_of_safeguarding_sets_the_date_for_agency_reports() {
+      path.does(path.done("agency-reports-asked"), path.agencies("housing"));
       Extended date =
           new Extended(
               CaseDriver.REVIEW,
-              "panel-decision",
-              "ST-D-01",
+              "agency-reports",
+              "ST-L-06",
               LocalDate.parse("2026-03-10"),
-              Map.of("reason", text("The next panel date.")));
+              Map.of("reason", text("In time for the panel.")));
       String refused = path.by("teacher").refused(date);
-      assertTrue(refused.contains("ST-D-01") && refused.contains("Head of Safeguarding"), refused);
+      assertTrue(refused.contains("ST-L-06") && refused.contains("Head of Safeguarding"), refused);
       path.by("head-of-safeguarding").does(date);
-      assertEquals("2026-03-10", path.due("ST-D-01"));
+      assertEquals("2026-03-10", path.due("ST-L-06"));
     }
 
     @Test
