@@ -29,7 +29,15 @@ class DraftsIT extends BrowserTest {
         "case-referral",
         "education-service",
         BrowserUser.weekdaysAgo(10),
-        Map.of("child-name", "Child Hazel", "born", "2014-03-02", "scr-likely", "no", "case-kind", "near-miss"));
+        Map.of(
+            "child-name",
+            "Child Hazel",
+            "born",
+            "2014-03-02",
+            "scr-likely",
+            "no",
+            "case-kind",
+            "near-miss"));
   }
 
   @Test

@@ -128,7 +128,15 @@ class ReferralToDecisionIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "stockport");
     v.signInAs("Sadia Rahman");
     Map<String, String> facts =
-        Map.of("child-name", "Child Hazel", "born", "2014-03-02", "scr-likely", "no", "case-kind", "near-miss");
+        Map.of(
+            "child-name",
+            "Child Hazel",
+            "born",
+            "2014-03-02",
+            "scr-likely",
+            "no",
+            "case-kind",
+            "near-miss");
     String aCase =
         v.refers("case-referral", "education-service", BrowserUser.weekdaysAgo(10), facts);
     v.signInAs("Fiona Grant");
