@@ -150,7 +150,8 @@ class BundledCompatibilityTest {
   }
 
   private static boolean isRefusedWithout(PathwayQuestion question) {
-    return !question.isNewRequirement()
+    return question.isAsked()
+        && !question.isNewRequirement()
         && question
             .rule()
             .filter(

@@ -18,7 +18,7 @@ public final class OutstandingReturnsWarning {
     return DECISION_ACTS.contains(act) ? of(view, review) : List.of();
   }
 
-  /** Returns each such agency with what it was asked for. */
+  /** Returns the name of each such agency. */
   public static List<String> of(CaseView view, String review) {
     return view.assessment().review(review).stream()
         .flatMap(
@@ -33,7 +33,6 @@ public final class OutstandingReturnsWarning {
   private static Stream<String> open(StepStatus step) {
     return step.due().stream()
         .filter(due -> due.isOpen() && due.responsibleParty().startsWith("agency:"))
-        .map(StepDeadline::responsiblePartyName)
-        .map(agency -> agency + ": “" + step.step().name() + "”");
+        .map(StepDeadline::responsiblePartyName);
   }
 }

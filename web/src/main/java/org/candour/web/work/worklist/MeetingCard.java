@@ -16,7 +16,7 @@ import org.candour.web.common.Urls;
  * View model for a member's next meeting.
  *
  * @param pack the URL of its pack; empty until there is one
- * @param reply the URL for accepting or sending apologies
+ * @param reply the URL for accepting or sending apologies; empty once the meeting has begun
  * @param declarations the declarations that they must make before they can read the papers
  */
 public record MeetingCard(
@@ -37,7 +37,7 @@ public record MeetingCard(
         meeting.items() == 0 ? "" : Counts.of(meeting.items(), "case") + " on the agenda",
         href,
         next.hasPack() ? href + "/packs" : "",
-        href + "#attendance",
+        meeting.startsAt().dayOnly() || view.now().isBefore(meeting.startsAt().start()) ? href + "#attendance" : "",
         next.toDeclare().stream()
             .map(
                 reference ->
