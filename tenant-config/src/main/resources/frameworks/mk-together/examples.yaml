@@ -490,15 +490,13 @@ examples:
       - { when: { at: 2026-03-10, do: national-panel-notice }, then: { marked: { late: [MK-H-02, MK-H-04] } } }
 
   panel-answers-its-three-questions:
-    name: The panel records immediate learning, good practice to share and the reasons for its decision
-    rules: [MK-G-06, MK-I-01, MK-I-06, MK-I-08, MK-E-02]
+    name: The panel records the criteria and its reasons, and leaves learning and good practice to the report
+    rules: [MK-I-01, MK-E-02]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
     rows:
-      - { when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector], without: immediate-learning }, then: { refused: [MK-I-08] } }
-      - { when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector], without: good-practice }, then: { refused: [MK-G-06] } }
+      - { when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector], without: [immediate-learning, good-practice] }, then: { steps: { recommendation: met, facilitate: met } } }
       - { when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector], without: reasons }, then: { refused: [MK-I-01] } }
-      - { when: { decide: recommendation, option: learning-complete, present: [director-children, icb-chief-nurse, detective-inspector], without: why-complete }, then: { refused: [MK-I-06] } }
       - { when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector], answers: { why-complete: Invented. } } }
       - { when: { decide: recommendation, option: lcspr, present: [director-children, icb-chief-nurse, detective-inspector], without: improvements }, then: { marked: { note: [MK-E-02, MK-J-03] } } }
       - { when: { decide: recommendation, option: lcspr, present: [director-children, icb-chief-nurse, detective-inspector], without: recurrent-themes }, then: { marked: { note: [MK-E-02, MK-J-03] } } }
@@ -1014,7 +1012,7 @@ examples:
     from: scrutineer-agrees
     when: { at: 2026-03-23, do: outcome-to-review-group }
     then:
-      steps: { reviewer: open, terms-drafted: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, report-to-national-panel: waits, publication: waits }
+      steps: { reviewer: open, terms-drafted: open, draft-report: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, report-to-national-panel: waits, publication: waits }
       due: { MK-H-14: 2026-09-17 }
       tells: { learning: [Delivery Group], report-to-national-panel: [Child Safeguarding Practice Review Panel], publication: none }
 
@@ -1339,8 +1337,7 @@ examples:
     rules: [MK-G-13]
     from: child-review-decided
     given: [{ do: reviewer }]
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    then: { steps: { draft-report: waits } }
 
   child-terms-drafted:
     name: The team attaches the draft terms of reference for a child's review before the Review Group considers them
@@ -1360,7 +1357,7 @@ examples:
     rows:
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { terms-of-reference: met, imrs-asked: open } } }
       - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-G-13] } }
-      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, review-work: waits } } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, draft-report: waits } } }
 
   child-terms-commented-on:
     name: Agreeing the terms of a child's review with an unanswered comment takes a reason
@@ -1384,8 +1381,7 @@ examples:
     rules: [MK-B-09]
     from: child-review-decided
     given: [{ reach: terms-of-reference }, { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }]
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    then: { steps: { draft-report: waits } }
 
   draft-report:
     name: The draft is attached before it is submitted
@@ -1414,10 +1410,10 @@ examples:
       - { when: { by: mkuh, do: imrs-returned, answer: nothing-further } }
 
   report-waits-for-the-work:
-    name: No report is signed off before work on the review has begun
+    name: No report is signed off before it is drafted
     rules: [MK-I-10]
     from: child-review-decided
-    given: [{ reach: review-work }]
+    given: [{ reach: draft-report }]
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { refused: [MK-I-10] }
 
@@ -1552,7 +1548,7 @@ examples:
     given: [{ at: 2026-04-14, endorse: scrutineer, outcome: agrees }]
     when: { at: 2026-04-15, do: outcome-to-review-group }
     then:
-      steps: { reviewer: open, terms-drafted: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
+      steps: { reviewer: open, terms-drafted: open, draft-report: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
       due: { MK-H-14: 2026-10-10 }
       tells: { learning: [Delivery Group] }
 
@@ -1645,8 +1641,7 @@ examples:
     rules: [MK-G-13]
     from: adult-review-decided
     given: [{ do: reviewer }]
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    then: { steps: { draft-report: waits } }
 
   adult-terms-drafted:
     name: The team attaches the draft terms of reference for an adult's review before the Review Group considers them
@@ -1666,7 +1661,7 @@ examples:
     rows:
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { terms-of-reference: met, imrs-asked: open } } }
       - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-G-13] } }
-      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, review-work: waits } } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, draft-report: waits } } }
 
   adult-terms-commented-on:
     name: Agreeing the terms of an adult's review with an unanswered comment takes a reason
@@ -1691,14 +1686,13 @@ examples:
     rules: [MK-B-09]
     from: adult-review-decided
     given: [{ reach: terms-of-reference }, { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }]
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    then: { steps: { draft-report: waits } }
 
   adult-report-waits-for-the-work:
-    name: No report on an adult is signed off before work on the review has begun
+    name: No report on an adult is signed off before it is drafted
     rules: [MK-I-10]
     from: adult-review-decided
-    given: [{ reach: review-work }]
+    given: [{ reach: draft-report }]
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { refused: [MK-I-10] }
 
@@ -1814,7 +1808,7 @@ examples:
     given: [{ at: 2026-03-19, endorse: scrutineer, outcome: agrees }]
     when: { at: 2026-03-23, do: outcome-to-review-group }
     then:
-      steps: { review-panel: open, reviewer: open, terms-drafted: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
+      steps: { review-panel: not asked, reviewer: open, terms-drafted: open, draft-report: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
       due: { MK-H-14: 2026-09-17 }
       tells: { learning: [Delivery Group] }
 
@@ -1830,7 +1824,7 @@ examples:
     rules: [MK-G-03]
     from: domestic-homicide-recommended
     given: [{ at: 2026-03-19, endorse: scrutineer, outcome: agrees }]
-    then: { steps: { review-panel: waits, reviewer: waits, terms-of-reference: waits } }
+    then: { steps: { reviewer: waits, terms-of-reference: waits } }
 
   death-family-waits-for-the-outcome:
     name: Drafting and contact with the family in a domestic homicide review wait until the Review Group has the outcome
@@ -1908,23 +1902,24 @@ examples:
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { refused: [MK-G-13] } }
 
   death-work-waits-for-the-panel:
-    name: No work on a domestic homicide review begins before its panel is confirmed
-    rules: [MK-A-28]
+    name: Drafting starts once there are terms and a reviewer, and an integration can still confirm the panel and the start of work
+    rules: [MK-A-28, MK-G-13]
     from: death-review-decided
     given:
       - { reach: terms-of-reference }
       - { do: reviewer }
       - { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    rows:
+      - { then: { steps: { review-panel: not asked, review-work: not asked, draft-report: open } } }
+      - { when: { do: review-panel }, then: { steps: { review-panel: met } } }
+      - { when: { do: review-work }, then: { steps: { review-work: met } } }
 
   death-work-waits-for-the-terms:
     name: Work on a domestic homicide review cannot begin until its terms of reference are agreed
     rules: [MK-G-13]
     from: death-review-decided
     given: [{ do: reviewer }, { do: review-panel }]
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    then: { steps: { draft-report: waits } }
 
   death-terms-drafted:
     name: The team attaches the draft terms of reference for a domestic homicide review before the Review Group considers them
@@ -1944,7 +1939,7 @@ examples:
     rows:
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { terms-of-reference: met, imrs-asked: open } } }
       - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-G-13] } }
-      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, review-work: waits } } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, draft-report: waits } } }
 
   death-terms-commented-on:
     name: Agreeing the terms of a domestic homicide review with an unanswered comment takes a reason
@@ -1972,14 +1967,13 @@ examples:
       - { reach: terms-of-reference }
       - { do: review-panel }
       - { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
-    when: { do: review-work }
-    then: { refused: [MK-G-13] }
+    then: { steps: { draft-report: waits } }
 
   death-report-waits-for-the-work:
-    name: No report on a domestic homicide is signed off before work on the review has begun
+    name: No report on a domestic homicide is signed off before it is drafted
     rules: [MK-I-10]
     from: death-review-decided
-    given: [{ reach: review-work }]
+    given: [{ reach: draft-report }]
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { refused: [MK-I-10] }
 
@@ -2245,7 +2239,7 @@ examples:
     name: The rapid review of a domestic homicide is facilitated once it has begun
     rules: [MK-G-09]
     from: death-referred
-    given: [{ at: 2026-03-03, reach: facilitate }]
+    given: [{ at: 2026-03-03, do: begin }]
     rows:
       - { when: { do: facilitate }, then: { steps: { facilitate: met } } }
       - { when: { by: tvp, do: facilitate }, then: { refused: [MK-G-09] } }
@@ -2407,8 +2401,6 @@ examples:
     given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
     rows:
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], without: decided }, then: { refused: [MK-J-05] } }
-      - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], without: scrutineer-heard }, then: { refused: [MK-J-05] } }
-      - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], answers: { scrutineer-heard: no } }, then: { refused: [MK-J-05] } }
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] } }
 
 # A disagreement on a threshold
@@ -2676,7 +2668,7 @@ examples:
       - { facts: { domestic-death: yes, dhr-route: police-notice }, when: { by: tvp, refer: domestic-homicide-rapid-review, answers: { present-safety: The family is with relatives., parallel-proceedings: A police investigation. } } }
 
   answers-for-the-national-panel:
-    name: The panel can answer the further questions for its report to the national Panel
+    name: An integration can still send, with the decision, the answers that are now written in the report
     rules: [MK-I-01]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]

@@ -8,19 +8,11 @@ in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01
 changes: >-
-  Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
-  completion. Chronologies say whether the person was seen and mark key events. Reviews are divided into stages. The report to the
-  national Panel is drafted from the case record. GP surgeries are added as an agency.
-  Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
-  version or sends the draft back.
-  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
-  A scrutineer's challenge no longer undoes a decision. A recorded dispute about a threshold cannot be replaced by a later referral.
-  The panel may stop short of a review of a rough sleeper's death if it gives a reason. Members of working groups need named deputies.
-  Three more relevant agencies are added. An agency whose own review meets a threshold is asked to refer the case.
-  A date of becoming aware cannot be before the incident.
-  Multi-agency audits are added. The Section 11 audit has graded standards, which are moderated.
-  Information sharing protocols and the Community Safety Partnership's sub-committees have registers. There are reminders to review that
-  partnership's membership and to rotate the Safeguarding Partnership's chair.
+  Fifth version. There are fewer tasks, and no deadline, quorum, decision or notice has changed. You no longer record that a rapid review
+  was facilitated or that work on a review has started, or confirm who sits on a domestic homicide review panel. A desktop exercise is
+  recorded with its meeting. Tasks to invite the family and practitioners to contribute end when the final report is signed off.
+  In a child's case, the panel records its outcome, the criteria and its reasons. Learning, good practice, safety and the view on a national
+  review are written once, in the report. Many tasks now have a sentence of guidance, and referrals ask for the person's name first.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -772,6 +764,7 @@ case duties:
     duty: Serious incident notification
     task: Submit the serious incident notification
     done: Serious incident notification submitted
+    guidance: ["The council submits the notification, even if another agency referred the case."]
     event: the serious incident was notified
     who: local-authority
     when:
@@ -801,6 +794,7 @@ case duties:
     duty: Notice of a death in care
     task: Notify the Secretary of State and Ofsted of the death
     done: Secretary of State and Ofsted notified of the death
+    guidance: ["The council gives this notice when a looked-after child or a care leaver under 25 dies, whatever the cause."]
     who: local-authority
     when:
       all of:
@@ -875,7 +869,7 @@ reviews:
       cites: Thresholds, Escalation of disagreement
       level: refuse
       assumed: Any agency may refer a case, and the panel then considers the threshold. Only the council can submit the formal notification.
-      facts: [subject, subject-name, born, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death, threshold-disputed, other-threshold-disputed]
+      facts: [subject-name, subject, born, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death, threshold-disputed, other-threshold-disputed]
       reason: MK-F-10
       asks:
         reason:
@@ -924,6 +918,7 @@ reviews:
         duty: Agreement that the threshold is met
         task: Record whether the threshold is met
         done: Threshold decision recorded
+        guidance: ["A strategy meeting or the panel must agree that the threshold is met before the rapid review starts."]
         event: the threshold was agreed
         who: mk-together-team
         stage: Agency returns
@@ -1049,7 +1044,7 @@ reviews:
         done: Rapid review facilitated
         who: mk-together-team
         stage: Agency returns
-        needed until: recommendation
+        done with: recommendation
         after: [begin]
         rule: MK-G-09
         says: The MK Together Team facilitates the rapid review with the panel. The panel considers the information, and its recommendation goes to the scrutineer.
@@ -1081,6 +1076,7 @@ reviews:
         decision: Panel's recommendation
         task: Record the panel's recommendation
         done: Panel's recommendation recorded
+        guidance: ["Agree any immediate learning and good practice to share, and whether a national review is needed. These are written in the report."]
         event: the panel made its recommendation
         who: lcrp
         stage: Decision
@@ -1113,6 +1109,10 @@ reviews:
           learning-complete: { name: The rapid review has captured all the learning, counts as: learning-complete }
         if they disagree: threshold
         asks:
+          improvements: { rule: MK-E-02, for: lcspr }
+          recurrent-themes: { rule: MK-E-02, for: lcspr }
+          agencies-together: { rule: MK-E-02, for: lcspr }
+          panel-suggested: { rule: MK-E-02, for: lcspr }
           reasons:
             name: What are the reasons for the panel's recommendation?
             takes: text
@@ -1124,6 +1124,7 @@ reviews:
             name: What immediate learning needs to be implemented?
             hint: Enter “none” if there is none.
             takes: text
+            replaced by: the report
             rule: MK-I-08
             says: The panel agrees any immediate learning when it makes its decision.
             cites: Thresholds, Appendix 1
@@ -1132,21 +1133,19 @@ reviews:
             name: What good practice can be shared?
             hint: Enter “none” if there is none.
             takes: text
+            replaced by: the report
             rule: MK-G-06
             says: In every rapid review, the panel identifies any immediate learning to implement and any good practice to share.
             cites: Thresholds, Local Case Review Panel
             level: refuse
-          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, hint: This is needed for the report to the national Panel., takes: text }
-          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text }
-          more-learning: { name: "What more could be learned, and did any expected agency not contribute?", hint: This is needed for the report to the national Panel., takes: text }
-          improvements: { rule: MK-E-02, for: lcspr }
-          recurrent-themes: { rule: MK-E-02, for: lcspr }
-          agencies-together: { rule: MK-E-02, for: lcspr }
-          panel-suggested: { rule: MK-E-02, for: lcspr }
+          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, replaced by: the report }
+          national-review: { name: "Is a national review needed, and why?", takes: text, replaced by: the report }
+          more-learning: { name: "What more could be learned, and did any expected agency not contribute?", takes: text, replaced by: the report }
           why-complete:
             name: Why is there no further learning to be gained?
             takes: text
             for: learning-complete
+            replaced by: the report
             rule: MK-I-06
             says: The panel may decide against a full review if the rapid review has identified all the learning. It must give its reasons.
             cites: Thresholds, Threshold
@@ -1202,6 +1201,7 @@ reviews:
         duty: Rapid review log copied
         task: Send a copy of the rapid review log
         done: Rapid review log sent
+        guidance: ["The log is the panel's record of the rapid review and its outcome."]
         who: mk-together-team
         after: [scrutineer]
         rule: MK-K-06
@@ -1229,6 +1229,7 @@ reviews:
         duty: Communications and Legal teams notified
         task: Notify the Communications and Legal teams
         done: Communications and Legal teams notified
+        guidance: ["This is for their information. You do not need to wait for a reply."]
         who: mk-together-team
         after: [scrutineer]
         rule: MK-K-07
@@ -1322,6 +1323,7 @@ reviews:
         decision: Terms of reference
         task: Agree the terms of reference
         done: Terms of reference agreed
+        guidance: ["Choose a model that is proportionate to the case. A review does not replace a criminal, coronial or HR investigation."]
         event: the Review Group agreed the terms of reference
         who: review-group
         stage: Review
@@ -1342,16 +1344,16 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
-        phase: Local child safeguarding practice review, drafting
+        replaced by: the record
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner }
       imrs-asked:
         duty: Management reviews requested
         task: Request management reviews
@@ -1388,9 +1390,11 @@ reviews:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
         done: Draft report submitted
+        guidance: ["Identify improvements to systems and practice, and good practice. Do not blame individuals."]
         who: independent-reviewer
+        phase: Local child safeguarding practice review, drafting
         stage: Review
-        after: [review-work]
+        after: [{ terms-of-reference: agreed }, reviewer]
         newly required: yes
         rule: MK-I-10
         asks:
@@ -1409,12 +1413,13 @@ reviews:
         decision: Final report
         task: Sign off the final report
         done: Final report signed off
+        guidance: ["Check that the review is of good quality and leads to clear actions."]
         event: the Review Group signed off the final report
         who: review-group
         stage: Review
         clock: Final report due
         milestone: Final report
-        after: [review-work, draft-report]
+        after: [draft-report]
         rule: MK-I-10
         says: The Review Group agrees and signs off the final report and the action plan.
         cites: Handbook, Review terms of reference
@@ -1475,6 +1480,7 @@ reviews:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
+        guidance: ["The Delivery Group carries out the multi-agency actions, and makes sure that agencies complete their own."]
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
         stage: Actions
@@ -1587,19 +1593,18 @@ reviews:
         immediate-safety:
           name: Immediate safety
           hint: Say how this child and any other children are being kept safe now.
-          drafted from: [children-safe]
+          drafted from: [present-safety, children-safe]
         daily-life:
           name: The child's daily life, voice and identity
           hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
           optional: yes
         analysis:
           name: Analysis
-          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          hint: Explain why things happened as they did, and any themes from earlier reviews. Give the good practice that the panel found, or say that it found none.
           drafted from: [good-practice]
-          optional: yes
         learning:
           name: Learning so far
-          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          hint: Give the immediate learning that the panel agreed and how it will be shared, or say that there is none. Agreed actions are listed automatically.
           shows: actions
           drafted from: [immediate-learning]
         local-review:
@@ -1664,7 +1669,7 @@ reviews:
       says: Any safeguarding partner or agency with safeguarding duties may refer a case for a Safeguarding Adult Review.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject, subject-name, born, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, threshold-disputed, other-threshold-disputed]
+      facts: [subject-name, subject, born, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, threshold-disputed, other-threshold-disputed]
       reason: MK-F-10
       asks:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
@@ -1730,7 +1735,7 @@ reviews:
           chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, needed until: recommendation }
+      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, done with: recommendation }
       papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, says: The MK Together Team distributes papers and draft documents in good time., cites: "Thresholds, MK Together Team", level: remind, set by case: The policy does not set a deadline. }
       threshold-dispute:
         decision: Decision on a disputed threshold
@@ -1818,8 +1823,8 @@ reviews:
         tells: review-group
         notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
-      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
-      communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome."] }
+      communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["This is for their information. You do not need to wait for a reply."] }
       best-value:
         duty: Quotes considered for best value
         task: Consider the candidates and their quotes
@@ -1881,6 +1886,7 @@ reviews:
         decision: Terms of reference
         task: Agree the terms of reference
         done: Terms of reference agreed
+        guidance: ["Choose a model that is proportionate to the case. A review does not replace a criminal, coronial or HR investigation."]
         event: the Review Group agreed the terms of reference
         who: review-group
         stage: Review
@@ -1898,16 +1904,16 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
-        phase: Safeguarding Adult Review, drafting
+        replaced by: the record
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner }
       imrs-asked:
         duty: Management reviews requested
         task: Request management reviews
@@ -1944,9 +1950,11 @@ reviews:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
         done: Draft report submitted
+        guidance: ["Identify improvements to systems and practice, and good practice. Do not blame individuals."]
         who: independent-reviewer
+        phase: Safeguarding Adult Review, drafting
         stage: Review
-        after: [review-work]
+        after: [{ terms-of-reference: agreed }, reviewer]
         newly required: yes
         rule: MK-I-10
         asks:
@@ -1962,12 +1970,13 @@ reviews:
         decision: Final report
         task: Sign off the final report
         done: Final report signed off
+        guidance: ["Check that the review is of good quality and leads to clear actions."]
         event: the Review Group signed off the final report
         who: review-group
         stage: Review
         clock: Final report due
         milestone: Final report
-        after: [review-work, draft-report]
+        after: [draft-report]
         rule: MK-I-10
         limits:
           - rule: MK-H-14
@@ -2008,6 +2017,7 @@ reviews:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
+        guidance: ["The Delivery Group carries out the multi-agency actions, and makes sure that agencies complete their own."]
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
         stage: Actions
@@ -2104,7 +2114,7 @@ reviews:
       says: Any partner or agency may refer a death that has not already been notified, if it believes there are important lessons for inter-agency working.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject, subject-name, born, died, died-on, looked-after, care-leaver, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route, other-threshold-disputed]
+      facts: [subject-name, subject, born, died, died-on, looked-after, care-leaver, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route, other-threshold-disputed]
       reason: MK-F-10
       asks:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
@@ -2163,7 +2173,7 @@ reviews:
           chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, needed until: recommendation }
+      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, done with: recommendation }
       papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
       threshold-dispute:
         decision: Decision on a disputed threshold
@@ -2246,14 +2256,15 @@ reviews:
         tells: review-group
         notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
-      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
-      communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome."] }
+      communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["This is for their information. You do not need to wait for a reply."] }
       review-panel:
         duty: Review panel confirmed
         task: Confirm the review panel
         done: Review panel confirmed
         event: the review panel was confirmed
         who: mk-together-team
+        replaced by: guidance
         stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group]
         rule: MK-A-28
@@ -2303,6 +2314,7 @@ reviews:
         duty: Terms of reference drafted
         task: Draft the terms of reference
         done: Terms of reference drafted
+        guidance: ["The review panel must include the chair of the Domestic Abuse Strategic Partnership Board and the Domestic Abuse Co-ordinator. Send them the draft for comment."]
         who: mk-together-team
         stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group]
@@ -2321,6 +2333,7 @@ reviews:
         decision: Terms of reference
         task: Agree the terms of reference
         done: Terms of reference agreed
+        guidance: ["Choose a model that is proportionate to the case. A review does not replace a criminal, coronial or HR investigation."]
         event: the Review Group agreed the terms of reference
         who: review-group
         stage: Review
@@ -2338,16 +2351,16 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
-        phase: Domestic Homicide Review, drafting
+        replaced by: the record
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer, review-panel]
         rule: MK-G-13
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner, guidance: ["Add the practitioners who worked with the person, then record each invitation."] }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: practitioner }
       imrs-asked:
         duty: Management reviews requested
         task: Request management reviews
@@ -2384,9 +2397,11 @@ reviews:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
         done: Draft report submitted
+        guidance: ["Identify improvements to systems and practice, and good practice. Do not blame individuals."]
         who: independent-reviewer
+        phase: Domestic Homicide Review, drafting
         stage: Review
-        after: [review-work]
+        after: [{ terms-of-reference: agreed }, reviewer]
         newly required: yes
         rule: MK-I-10
         asks:
@@ -2402,12 +2417,13 @@ reviews:
         decision: Final report
         task: Sign off the final report
         done: Final report signed off
+        guidance: ["Check that the review is of good quality and leads to clear actions."]
         event: the Review Group signed off the final report
         who: review-group
         stage: Review
         clock: Final report due
         milestone: Final report
-        after: [review-work, draft-report]
+        after: [draft-report]
         rule: MK-I-10
         limits:
           - rule: MK-H-14
@@ -2449,6 +2465,7 @@ reviews:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
+        guidance: ["The Delivery Group carries out the multi-agency actions, and makes sure that agencies complete their own."]
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
         stage: Actions
@@ -2653,11 +2670,12 @@ reviews:
           chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12, stage: Exercise }
+      desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], met by: meeting, rule: MK-G-12, stage: Exercise }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
+        guidance: ["The Delivery Group carries out the multi-agency actions, and makes sure that agencies complete their own."]
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
         makes: actions
@@ -2715,7 +2733,7 @@ reviews:
     tests: {}
     referral:
       rule: MK-E-04
-      facts: [subject, subject-name, born, died, died-on, looked-after, care-leaver, abuse, place, normally-resident, council-aware]
+      facts: [subject-name, subject, born, died, died-on, looked-after, care-leaver, abuse, place, normally-resident, council-aware]
 
   single-agency-learning:
     name: Single-agency learning
@@ -2728,7 +2746,7 @@ reviews:
     tests: {}
     referral:
       rule: MK-E-13
-      facts: [subject, subject-name, born, abuse, council-aware, died, died-on, seriously-harmed, place, normally-resident, looked-after, care-leaver]
+      facts: [subject-name, subject, born, abuse, council-aware, died, died-on, seriously-harmed, place, normally-resident, looked-after, care-leaver]
     steps:
       threshold-considered:
         duty: Thresholds considered
@@ -2765,6 +2783,7 @@ reviews:
         duty: Report presented to the Assurance Group
         task: Present the report to the Assurance Group, if needed
         done: Presentation to the Assurance Group recorded
+        guidance: ["A report is presented only if no threshold is met and its learning is relevant to the partnership."]
         who: mk-together-team
         after: [threshold-considered]
         answers: { presented: Report presented, not-needed: "Not needed, because a threshold is met or the learning is not relevant to the partnership" }
@@ -2792,7 +2811,7 @@ reviews:
     tests: {}
     referral:
       rule: MK-E-14
-      facts: [subject, subject-name, born, died, died-on, looked-after, birth, normally-resident, place-of-death, agreed-with-partnership, threshold-disputed]
+      facts: [subject-name, subject, born, died, died-on, looked-after, birth, normally-resident, place-of-death, agreed-with-partnership, threshold-disputed]
     steps:
       key-worker-named: { duty: Family's key worker named, task: Name the family's key worker, done: Family's key worker named, who: mk-together-team, rule: MK-S-03, makes: family contact }
       family-supported: { duty: Bereaved family offered support, task: Offer support to the bereaved family, done: Bereaved family offered support, who: mk-together-team, rule: MK-S-03, for each: family member }
@@ -2995,6 +3014,7 @@ reviews:
         decision: Lead Safeguarding Partners' decision
         task: Record the Lead Safeguarding Partners' decision
         done: Lead Safeguarding Partners' decision recorded
+        guidance: ["The Lead Safeguarding Partners decide with the scrutineer. Read the scrutineer's view first, if one has been given."]
         event: the Lead Safeguarding Partners made their decision
         who: lsp
         after: [{ representative: not-resolved }]
@@ -3003,7 +3023,7 @@ reviews:
         if they disagree: not set
         asks:
           decided: { name: What was decided?, takes: text, rule: MK-J-05 }
-          scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, must be: yes, rule: MK-J-05 }
+          scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, rule: MK-J-05, replaced by: guidance }
 
   assurance-risk:
     name: Assurance risk
@@ -3265,6 +3285,7 @@ reviews:
         duty: End of the group recorded
         task: Record when the group ends
         done: End of the group recorded
+        guidance: ["There is nothing to record while the group is still meeting."]
         who: mk-together-team
         phase: Standing
         rule: MK-A-35

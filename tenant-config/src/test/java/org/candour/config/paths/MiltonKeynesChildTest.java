@@ -157,7 +157,7 @@ class MiltonKeynesChildTest {
     }
 
     @Test
-    void a_decision_without_its_answers_is_refused_with_every_reason() {
+    void a_decision_without_its_answers_is_refused_for_lack_of_reasons() {
       String meeting =
           path.on("2026-03-17")
               .by("mk-together-team")
@@ -169,8 +169,7 @@ class MiltonKeynesChildTest {
                   "detective-inspector");
       String refused =
           path.refused(path.decides("lcrp", meeting, "recommendation", "lcspr", Map.of(), ayes()));
-      assertTrue(refused.contains("What immediate learning needs to be implemented?"), refused);
-      assertTrue(refused.contains("What good practice can be shared?"), refused);
+      assertTrue(refused.contains("What are the reasons for the panel"), refused);
     }
   }
 }
