@@ -92,6 +92,7 @@
       basis: report
       happened: T-9 11:30
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-8 12:00 }
+    - { by: grace-adeyemi, do: do-step, step: care-death-notice, basis: report, happened: T-8 12:15 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: national-panel-notice, basis: report, happened: T-7 10:00, answers: { panel-reference: NP-0417 } }
     - by: grace-adeyemi
       attach: Strategy meeting minutes.pdf
@@ -270,7 +271,6 @@
         - Raymond missed four appointments in six months. We wrote to him each time, and did not visit.
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: cnwl, answer: return, basis: report, happened: T-16 11:20, answers: { what-is-known: "He missed four appointments. We thought that social care was leading." } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: tvp, answer: not-involved, basis: report, happened: T-16 12:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-15 16:00 }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-13 14:00, mode: in-room, basis: report, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: panel, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-20 09:05 }
     - { by: grace-adeyemi, at: panel, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-13 14:00 }
@@ -318,7 +318,7 @@
       basis: report
       happened: T-8 11:30
       actions:
-        - { what: Add the lead professional's name to the template for multi-agency minutes., measure: 9 in 10 sampled minutes name the lead., agency: mkcc, by: T+15 }
+        - { what: Add the lead professional's name to the template for multi-agency minutes., measure: 9 in 10 sampled minutes name the lead., agency: mkcc, person: ruth-kessler, by: T+15 }
         - { what: "Brief care co-ordinators on the lead role, and on how to hand it over.", measure: Every team has been briefed., agency: cnwl, by: T-2 }
     - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "8000", description: Agreed by the Review Group, basis: report, happened: T-9 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Miriam Aldous, address: miriam-aldous@example.org, quote: "5000", notes: "Former director of adult services in another region. Has written 6 reviews, 2 of them on self-neglect.", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-8 }
@@ -369,7 +369,6 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: national-panel-notice, basis: report, happened: T-9 14:00, answers: { panel-reference: NP-0409 } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it. } }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-2 16:00 }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-1 10:00, mode: in-room, basis: report, happened: T-8 09:00 }
     - { by: grace-adeyemi, at: panel, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-8 09:05 }
     - { by: grace-adeyemi, at: panel, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-1 10:00 }
@@ -385,11 +384,6 @@
       happened: T-1 11:10
       answers:
         reasons: Isla has recovered. The three services can learn together how safe storage advice is given and checked.
-        immediate-learning: Ask to see where medicine is kept.
-        good-practice: The pharmacist rang the health visitor on the same day.
-        children-safe: Isla is at home. Medicine is locked away, and a health visitor visits weekly.
-        national-review: No. The case raises no issues of national importance.
-        more-learning: How each service recorded its advice. All relevant agencies contributed.
       votes:
         - { person: helen-marsh, seat: council-children, ballot: aye }
         - { person: owen-pritchard, seat: health, ballot: aye }
@@ -444,11 +438,19 @@
       happened: T-190 10:00
     - { by: grace-adeyemi, do: answer-recommendation, recommendation: recommendation-3, response: not-accepted, reason: Longer stays carry their own risks. Confirming care first deals with the cause., basis: report, happened: T-189 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: learning, answer: plan, basis: report, happened: T-188 10:00 }
+    - { by: grace-adeyemi, report: action-4, progress: under-way, text: "The wards have agreed to start after the winter.", basis: report, happened: T-180 10:00 }
     - { by: grace-adeyemi, report: action-1, progress: done, text: "The checklist was changed on every ward.", basis: report, happened: T-155 10:00 }
     - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true, basis: report, happened: T-154 10:00 }
     - { by: grace-adeyemi, report: action-2, progress: done, text: "The number is on every ward board.", basis: report, happened: T-142 10:00 }
     - { by: grace-adeyemi, do: answer-action, action: action-2, accepts: true, basis: report, happened: T-141 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: progress-reported, basis: report, happened: T-130 10:00 }
+    - { by: grace-adeyemi, call: assurance, as: testing, startsAt: T-120 10:00, mode: remote, basis: report, happened: T-129 09:00 }
+    - { by: grace-adeyemi, at: testing, do: list-item, reference: $case, review: review-1, step: practice-tested, basis: report, happened: T-129 09:05 }
+    - { by: grace-adeyemi, at: testing, do: arrive, person: fiona-garrick, as: member, mode: remote, seat: health, basis: report, happened: T-120 10:00 }
+    - { by: grace-adeyemi, at: testing, do: arrive, person: leon-baptiste, as: member, mode: remote, seat: police, basis: report, happened: T-120 10:00 }
+    - { by: grace-adeyemi, at: testing, do: arrive, person: amara-quinn, as: member, mode: remote, seat: council-adults, basis: report, happened: T-120 10:00 }
+    - { by: grace-adeyemi, at: testing, do: take-chair, person: fiona-garrick, basis: report, happened: T-120 10:00 }
+    - { by: grace-adeyemi, at: testing, do: decide-item, item: $item, option: decided, answers: { what-is-tested: "Sample 20 discharges, and audit the logs of weekend and next-day calls." }, votes: [{ person: fiona-garrick, seat: health, ballot: aye }, { person: leon-baptiste, seat: police, ballot: aye }, { person: amara-quinn, seat: council-adults, ballot: aye }], basis: report, happened: T-120 10:30 }
     - { by: grace-adeyemi, report: action-3, progress: done, text: "Both wards now make the calls.", basis: report, happened: T-112 10:00 }
     - { by: grace-adeyemi, do: answer-action, action: action-3, accepts: true, basis: report, happened: T-111 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: progress-reported, basis: report, happened: T-70 10:00 }
@@ -546,6 +548,7 @@
     - by: grace-adeyemi
       matter: task-and-finish-group
       answers: { title: Safer sleep messages, group-purpose: Agree one set of safer sleep messages for every agency that visits new parents., group-lead: Public Health, group-ends: T+80 }
+    - { by: leon-baptiste, do: do-step, review: review-1, step: highlights, answers: { group-progress: The group has met once and collected the leaflets that agencies use now. } }
 
 - what: a dispute that is with the scrutineer
   lines:
@@ -571,7 +574,6 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-93 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc], basis: report, happened: T-93 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "Two assessments in a year. Neither was shared with the GP." }, basis: report, happened: T-89 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-88 11:00 }
     - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-83 09:00, mode: in-room, basis: report, happened: T-84 08:00 }
     - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-84 08:05 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-83 09:00 }
@@ -602,7 +604,6 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-73 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, basis: report, happened: T-64 11:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-54 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: review-work, basis: report, happened: T-34 11:00 }
     - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Fern lived alone and valued her independence.", "When her care ended, no agency checked how she was managing.", "The review recommends a visit within a week of any care ending."] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-29 11:00 }
     - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-24 09:00, mode: in-room, basis: report, happened: T-25 08:00 }
@@ -644,7 +645,6 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-89 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc], basis: report, happened: T-89 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "Two assessments in a year. Neither was shared with the GP." }, basis: report, happened: T-85 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-84 11:00 }
     - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-79 09:00, mode: in-room, basis: report, happened: T-80 08:00 }
     - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-80 08:05 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-79 09:00 }
@@ -675,7 +675,6 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-69 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, basis: report, happened: T-60 11:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-50 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: review-work, basis: report, happened: T-30 11:00 }
     - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Birch was discharged twice in one winter without a care plan.", "His sister Paula raised her concerns with three agencies.", "The review recommends that one named worker follows each discharge."] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-25 11:00 }
     - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-20 09:00, mode: in-room, basis: report, happened: T-21 08:00 }
@@ -698,3 +697,8 @@
     - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-5 10:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told-date, member: relative-1, outcome: done, basis: report, happened: T-3 11:00 }
     - { by: grace-adeyemi, do: prepare-release, review: review-1, step: publication, title: "Safeguarding Adult Review: Adult Birch", summary: "This fictional review is about Birch, who was discharged from hospital twice without a care plan. It recommends that one named worker follows each discharge.", reviewer: Judith Penrose }
+
+- what: yearly duties that have been done
+  lines:
+    - { by: helen-marsh, duty: strategic-priorities, note: The partnership heard progress on its priorities and kept them for another year. }
+    - { by: gareth-lowe, duty: membership-reviewed, note: No gaps in skills were found. }

@@ -27,6 +27,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.DutyCommand;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
@@ -111,6 +112,10 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     } else if (line.has("case of")) {
       variables.put(
           "$case", casework.lists().find(user, take(line, "case of"), 1).rows().get(0).reference());
+    } else if (line.has("duty")) {
+      DutyCommand.DoDuty done =
+          new DutyCommand.DoDuty(take(line, "duty"), Optional.of(take(line, "note")));
+      requireSuccess(casework.duties().recordDone(user, done, CommandOptions.now()));
     } else if (line.has("call")) {
       call(user, line);
     } else if (line.has("agenda")) {
