@@ -37,6 +37,7 @@ public record DocumentsPage(
         CaseHeader.of(view, "/documents"),
         packs(view, base),
         view.papers().stream()
+            .filter(paper -> !(paper.paper().repeatsPack() && view.reads(paper.review())))
             .map(paper -> PaperLine.below(base + Urls.of("reviews", paper.review()), paper))
             .toList(),
         LettersPage.of(new LettersView(view, Addressee.all(view))),

@@ -36,6 +36,14 @@ class DocumentsPageTest {
   }
 
   @Test
+  void lists_one_pack_although_the_policy_compiles_its_own() {
+    CaseView view = CasePageFixture.withStep("kent", "collated").view();
+
+    assertThat(view.papers()).anyMatch(paper -> paper.paper().id().equals("case-report"));
+    assertThat(html(view)).contains("/reviews/review-1/packs").doesNotContain("case-report");
+  }
+
+  @Test
   void names_a_restricted_paper_and_its_readers_without_linking_to_it() {
     CasePageFixture scene =
         CasePageFixture.all()
