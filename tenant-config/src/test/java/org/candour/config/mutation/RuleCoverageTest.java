@@ -17,6 +17,7 @@ import org.candour.config.Sample;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.mutation.RuleCoverage.Coverage;
+import org.candour.config.register.RuleEvidence;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -71,15 +72,24 @@ class RuleCoverageTest {
     }
   }
 
-  /** Uncovered rules are listed by id, so that any change to the list is deliberate. */
+  /**
+   * Uncovered rules are listed by id, so that any change to the list is deliberate. A rule that is
+   * only recorded or shown refuses nothing, and examples cannot reach a report or a release.
+   */
   @ParameterizedTest
   @MethodSource("shipped")
   void covers_every_enforced_or_calculated_rule_except_those_listed_as_open(
       PartnershipId partnership) {
+    List<String> enforced =
+        RuleEvidence.all().stream()
+            .filter(RuleEvidence::isEnforcedByExample)
+            .map(RuleEvidence::rule)
+            .toList();
     List<String> rules =
         RuleRegister.rows().stream()
             .filter(row -> row.partnership().equals(partnership.value()) && row.required())
             .map(RuleRegister.Row::id)
+            .filter(enforced::contains)
             .toList();
     Set<String> required = Set.copyOf(Sample.of(2, rules));
     Map<String, Coverage> carried = RuleCoverageCache.of(partnership).coverage(required);

@@ -14,8 +14,8 @@ import java.util.Objects;
  * @param detail the tests of an enforced or recorded rule, separated by spaces; the steps that show
  *     guidance, as {@code review/step}; or why a rule remains
  */
-record RuleEvidence(String rule, State state, String detail) {
-  enum State {
+public record RuleEvidence(String rule, State state, String detail) {
+  public enum State {
     /** The product refuses or flags a breach, or calculates what the rule asks. */
     ENFORCED,
     /** The product asks for what the rule wants, or infers it, and keeps it without judging it. */
@@ -29,7 +29,7 @@ record RuleEvidence(String rule, State state, String detail) {
   }
 
   /** Returns all lines, in file order. */
-  static List<RuleEvidence> all() {
+  public static List<RuleEvidence> all() {
     try (InputStream in =
         Objects.requireNonNull(RuleEvidence.class.getResourceAsStream("/register/evidence.csv"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
@@ -54,6 +54,11 @@ record RuleEvidence(String rule, State state, String detail) {
   /** Returns the ids of the named examples, which are in the rule's own framework. */
   List<String> examples() {
     return names().stream().filter(name -> !name.contains("#")).toList();
+  }
+
+  /** Whether the rule is enforced and its evidence includes an example, not only test methods. */
+  public boolean isEnforcedByExample() {
+    return state == State.ENFORCED && !examples().isEmpty();
   }
 
   /** Whether the line names tests or examples. */
