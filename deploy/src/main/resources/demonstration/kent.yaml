@@ -115,8 +115,7 @@
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-13 14:00, answers: { basic-facts: "Three placements in a year.", involvement: "A social worker and a personal adviser.", summary-learning: "New: his last placement was not told about risks in earlier ones.", summary-action: "A summary now goes with each move.", summary-recommendations: "Look at who decides on a move." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-12 10:00, answers: { basic-facts: "Two reports of carrying a knife.", involvement: "A neighbourhood officer knew Marcus.", summary-learning: "Repeated: local police knowledge is not sought before a placement.", summary-action: "A contact for placements was named.", summary-recommendations: "Ask us before a placement is agreed." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: icb, answer: nothing-held, basis: report, happened: T-12 11:00 }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: collated, basis: report, happened: T-10 15:00 }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, answers: { referral-in-pack: true, notification-in-pack: true, returns-in-pack: true }, basis: report, happened: T-9 15:00 }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, answers: { referral-in-pack: true, returns-in-pack: true }, basis: report, happened: T-9 15:00 }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T-7 10:00, mode: remote, basis: report, happened: T-18 09:00 }
     - { by: diane-whitlock, at: group, do: list-item, reference: $case, review: review-1, step: decision, basis: report, happened: T-18 09:05 }
     - { by: diane-whitlock, at: group, do: arrive, person: amara-cole, as: member, mode: remote, seat: local-authority, basis: report, happened: T-7 10:00 }
@@ -143,23 +142,17 @@
         other-reviews: none
         reasons: The themes were reviewed last year. A focused review of placement moves is proportionate.
         national-review: false
-        national-review-reasons: Nothing here is of national significance.
-        why-no-more-learning: The earlier review covers exploitation in care. Placement moves are the new question.
-        considered-against: true
-        children-safe: Marcus and two other young people were moved and are safe.
-        case-facts: A stabbing near the placement, after three moves in a year.
-        agencies-involved: Children's services, police, health.
-        agencies-missing: None.
-        who-decided: The four members present.
-        learning: Moves were decided without the police's knowledge of the area.
-        learning-spread: All three partners will brief their teams this month.
-        more-learning: How much each placement was told of the last one.
-        action-taken: The police are now asked before a placement is agreed.
-        recommendations: One, on placement moves.
-        minuted: true
       votes:
         - { person: amara-cole, seat: local-authority, ballot: aye }
         - { person: hannah-frost, seat: police, ballot: aye }
         - { person: rachel-tan, seat: health, ballot: aye }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-6 12:00, answers: { covering-letter: true, what-happened: true, why-decided: true, how-together: true, common-practice: true, done-differently: true, how-learned: true } }
+    - { by: diane-whitlock, report section: what-happened, review: review-1, text: "Marcus, who is in care, was stabbed near his placement after three moves in a year. He is recovering. Criminal exploitation is suspected." }
+    - { by: diane-whitlock, report section: immediate-safety, review: review-1, text: "Marcus and two other young people have been moved and are safe." }
+    - { by: diane-whitlock, report section: analysis, review: review-1, text: "Each move was arranged in a hurry, and the new placement was not told of the risks in the last one. A neighbourhood officer knew the area and Marcus well, but was not asked. An earlier review found the same gap." }
+    - { by: diane-whitlock, report section: learning, review: review-1, text: "Moves were decided without the police's knowledge of the area. The police are now asked before a placement is agreed, and a summary goes with each move. The group recommends a review of who decides on a move. All three partners will brief their teams this month." }
+    - { by: diane-whitlock, report section: local-review, review: review-1, text: "The themes were reviewed last year, so a practice review would add nothing on exploitation in care. A focused review of placement moves is proportionate. It can establish how much each placement was told of the last one." }
+    - { by: diane-whitlock, report section: national-review, review: review-1, text: "Nothing here is complex or of national significance." }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-6 12:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: board-informed, basis: report, happened: T-6 14:00 }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: others-informed, basis: report, happened: T-6 14:30 }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: rationale-shared, basis: report, happened: T-4 11:00 }

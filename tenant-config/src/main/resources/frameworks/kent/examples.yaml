@@ -253,13 +253,13 @@ examples:
       - { name: The forms lack detail, facts: { died: yes }, when: { by: hospitals, do: agency-summaries, answer: death-forms, answers: { good-enough: no } }, then: { refused: [KE-L-03] } }
 
   case-report:
-    name: The case report is compiled from the notification and the agency summaries
+    name: The case report is compiled from the notification and the agency summaries as they arrive, and holds nothing up
     rules: [KE-M-06]
     from: notified
     given: [{ at: 2026-03-26, do: summaries-requested }, { involve: [hospitals, education] }]
     rows:
-      - { then: { drawn: { case-report: [referral county-council] } } }
-      - { when: { by: hospitals, do: agency-summaries, answer: summary }, then: { drawn: { case-report: [referral county-council, agency-summaries hospitals] } } }
+      - { then: { drawn: { case-report: [referral county-council] }, steps: { collated: open, papers-sent: open, information-dispute: not asked } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary }, then: { drawn: { case-report: [referral county-council, agency-summaries hospitals] }, steps: { collated: met } } }
       - { when: { do: collated, answers: { information-refused: no } }, then: { steps: { collated: met, papers-sent: open, information-dispute: not asked } } }
       - { when: { by: hospitals, do: collated }, then: { refused: [KE-G-01] } }
       - { when: { at: 2026-04-13, do: collated }, then: { marked: { late: [KE-H-04] } } }
@@ -295,12 +295,12 @@ examples:
     then: { refused: [KE-I-01] }
 
   to-send-the-papers:
-    name: The national Panel has been notified and the case report is ready, but has not been sent
+    name: The national Panel has been notified and the papers have not been sent
     from: notified
     given:
       - { at: 2026-03-26, by: county-council, do: national-notification }
       - { at: 2026-04-15 09:00, reach: papers-sent }
-    then: { steps: { collated: met, papers-sent: open, decision: waits } }
+    then: { steps: { papers-sent: open, decision: waits } }
 
   not-decided-before-the-papers:
     name: The group does not decide before it has been sent the report
@@ -310,16 +310,14 @@ examples:
     then: { refused: [KE-I-01], says: comes first }
 
   pack:
-    name: A pack is flagged if any of its three types of document is missing
+    name: A pack is flagged if the notification form or a summary is missing
     rules: [KE-M-01]
     from: to-send-the-papers
     rows:
       - { when: { do: papers-sent }, then: { marked: { note: none } } }
       - { when: { do: papers-sent, answers: { referral-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
-      - { when: { do: papers-sent, answers: { notification-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent, answers: { returns-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent, without: referral-in-pack }, then: { marked: { note: [KE-M-01] } } }
-      - { when: { do: papers-sent, without: notification-in-pack }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent, without: returns-in-pack }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent }, then: { tells: { papers-sent: [Rapid Review Group] } } }
       - { when: { by: hospitals, do: papers-sent }, then: { refused: [KE-G-01] } }
@@ -342,7 +340,7 @@ examples:
 
   what-is-answered-with-a-decision:
     name: Questions that must be answered with every decision
-    rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-G-03, KE-G-04, KE-L-06, KE-O-04, KE-E-13]
+    rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-E-13]
     from: to-decide
     rows:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: improvements }, then: { refused: [KE-E-06] } }
@@ -356,26 +354,29 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: other-reviews }, then: { refused: [KE-E-11] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: reasons }, then: { refused: [KE-I-04] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: national-review }, then: { refused: [KE-I-03] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: national-review-reasons }, then: { refused: [KE-I-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: considered-against }, then: { refused: [KE-G-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: children-safe }, then: { refused: [KE-G-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: case-facts }, then: { refused: [KE-G-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: agencies-involved }, then: { refused: [KE-G-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: agencies-missing }, then: { refused: [KE-L-06] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: who-decided }, then: { refused: [KE-G-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: learning }, then: { refused: [KE-G-03] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: more-learning }, then: { refused: [KE-G-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: learning-spread }, then: { refused: [KE-O-04] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: action-taken }, then: { refused: [KE-G-03] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: recommendations }, then: { refused: [KE-G-03] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: minuted }, then: { refused: [KE-D-03] } }
 
-  no-more-to-learn-is-an-answer:
-    name: The group can record that there is no further learning
-    rules: [KE-G-04]
+  left-to-the-report:
+    name: The meeting is not asked what the report will say, or what the case already shows
+    rules: [KE-G-03, KE-G-04, KE-I-05, KE-L-06, KE-O-04]
     from: to-decide
-    when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { more-learning: none } }
+    when:
+      decide: decision
+      option: none
+      present: [director-integrated, detective-superintendent, designated-nurse]
+      without: [national-review-reasons, why-no-more-learning, considered-against, children-safe, case-facts, agencies-involved, agencies-missing, who-decided, learning, learning-spread, more-learning, action-taken, recommendations, minuted]
     then: { steps: { decision: met } }
+
+  replaced-but-accepted:
+    name: An integration can still answer a replaced question and record a replaced step
+    rules: [KE-G-04, KE-K-03]
+    from: to-decide
+    given:
+      - { involve: [hospitals] }
+      - { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { more-learning: none, considered-against: yes, minuted: yes } }
+    rows:
+      - { then: { steps: { decision: met, inspectorates-told: not asked } } }
+      - { when: { by: hospitals, do: inspectorates-told, answer: told, answers: { inspectorate: Care Quality Commission } }, then: { marked: { note: none } } }
+      - { when: { by: hospitals, do: inspectorates-told, answer: not-needed }, then: { marked: { note: none } } }
 
   meeting-by-video:
     name: A meeting held only by video is flagged unless a reason is given
@@ -400,20 +401,11 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { minutes-confirmed: open } } }
 
   not-minuted:
-    name: A decision cannot be recorded unless the meeting is minuted
+    name: An integration cannot record a decision and say that the meeting was not minuted
     rules: [KE-D-03]
     from: to-decide
     when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { minuted: no } }
     then: { refused: [KE-D-03] }
-
-  no-more-learning:
-    name: Without a practice review the group says why there is no more to learn
-    rules: [KE-I-05]
-    from: to-decide
-    rows:
-      - { when: { decide: decision, option: none, present: [director-integrated, detective-superintendent, designated-nurse], without: why-no-more-learning }, then: { refused: [KE-I-05] } }
-      - { when: { decide: decision, option: alternative, present: [director-integrated, detective-superintendent, designated-nurse], without: why-no-more-learning }, then: { refused: [KE-I-05] } }
-      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: why-no-more-learning }, then: { steps: { decision: met } } }
 
   no-agreement:
     name: If one partner disagrees, the others cannot make the decision
@@ -439,7 +431,7 @@ examples:
     name: An agency does not give the information it was formally asked for
     from: notified
     given: [{ at: 2026-03-25 11:00, do: summaries-requested }]
-    when: { at: 2026-04-10, do: collated, answers: { information-refused: yes } }
+    when: { at: 2026-04-10, facts: { information-refused: yes } }
     then: { steps: { information-dispute: open, formal-action: waits }, options: { information-dispute: [resolved, not-resolved] } }
 
   information-dispute:
@@ -513,7 +505,7 @@ examples:
 
   chair-sends-the-outcome:
     name: Only the group's chair sends the decision to the national Panel, once it has been made
-    rules: [KE-B-03, KE-I-02, KE-K-01, KE-K-05]
+    rules: [KE-B-03, KE-I-02, KE-K-05]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
     rows:
@@ -521,8 +513,6 @@ examples:
       - { when: { do: outcome-to-panel, by: board-chair }, then: { refused: [KE-B-03] } }
       - { when: { do: outcome-to-panel }, then: { steps: { outcome-to-panel: met }, tells: { outcome-to-panel: [Child Safeguarding Practice Review Panel] } } }
       - { when: { at: 2026-04-17, do: outcome-to-panel }, then: { marked: { late: [KE-H-07] } } }
-      - { when: { do: outcome-to-panel, answers: { covering-letter: no } }, then: { marked: { note: [KE-K-01] } } }
-      - { when: { do: outcome-to-panel, without: covering-letter }, then: { marked: { note: [KE-K-01] } } }
 
   not-sent-before-decided:
     name: Nothing is sent to the national Panel before the group has decided
@@ -963,38 +953,6 @@ examples:
 
 # Contents of the report for the national Panel, and who else is notified
 
-  a-good-report:
-    name: The report for the national Panel covers six points, and any that are missing are flagged
-    rules: [KE-G-06]
-    from: notified
-    given: [{ at: 2026-04-15, reach: outcome-to-panel }]
-    rows:
-      - { when: { do: outcome-to-panel }, then: { marked: { note: none } } }
-      - { when: { do: outcome-to-panel, answers: { what-happened: no } }, then: { marked: { note: [KE-G-06] } } }
-      - { when: { do: outcome-to-panel, answers: { why-decided: no } }, then: { marked: { note: [KE-G-06] } } }
-      - { when: { do: outcome-to-panel, answers: { how-together: no } }, then: { marked: { note: [KE-G-06] } } }
-      - { when: { do: outcome-to-panel, answers: { common-practice: no } }, then: { marked: { note: [KE-G-06] } } }
-      - { when: { do: outcome-to-panel, answers: { done-differently: no } }, then: { marked: { note: [KE-G-06] } } }
-      - { when: { do: outcome-to-panel, without: how-learned }, then: { marked: { note: [KE-G-06] } } }
-
-  inspectorates:
-    name: Once there is an outcome, each agency notifies its own inspectorate or confirms that it does not need to
-    rules: [KE-K-03]
-    from: notified
-    given: [{ at: 2026-04-15, involve: [hospitals, education] }, { reach: outcome-to-panel }]
-    rows:
-      - { when: { by: hospitals, do: inspectorates-told, answer: told }, then: { steps: { inspectorates-told: open } } }
-      - { when: { by: hospitals, do: inspectorates-told, answer: not-needed }, then: { steps: { inspectorates-told: open } } }
-      - { when: { by: hospitals, do: inspectorates-told, answer: told, answers: { inspectorate: Care Quality Commission } }, then: { marked: { note: none } } }
-
-  no-inspectorate-before-the-outcome:
-    name: Inspectorates cannot be notified before there is an outcome
-    rules: [KE-K-03]
-    from: notified
-    given: [{ at: 2026-04-15, involve: [hospitals, education] }]
-    when: { by: hospitals, do: inspectorates-told, answer: told }
-    then: { refused: [KE-K-03] }
-
 # After a practice review
 
   candidates-and-the-six-points:
@@ -1054,7 +1012,7 @@ examples:
     from: notified
     given: [{ at: 2026-04-20, reach: terms-drafted }]
     rows:
-      - { then: { steps: { imrs-asked: waits, imrs-returned: waits, review-supervised: waits, childs-account: waits, draft-report: waits, report-sign-off: waits } } }
+      - { then: { steps: { imrs-asked: waits, imrs-returned: waits, review-supervised: not asked, childs-account: waits, draft-report: waits, report-sign-off: waits } } }
       - { when: { do: terms-drafted }, then: { steps: { terms-drafted: met, imrs-asked: open, imrs-returned: waits } } }
       - { when: { do: terms-drafted, without: review-terms }, then: { refused: [KE-G-11] } }
       - { when: { by: hospitals, do: terms-drafted }, then: { refused: [KE-G-11] } }
@@ -1080,25 +1038,13 @@ examples:
       - { when: { by: hospitals, do: imrs-returned, answer: review, without: management-review }, then: { refused: [KE-G-11] } }
       - { when: { by: hospitals, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
 
-  asked-in-writing:
-    name: The partners supervise the review and put any requests to the reviewer in writing
-    rules: [KE-G-11, KE-L-12]
-    from: notified
-    given: [{ at: 2026-06-01, reach: final-report }]
-    rows:
-      - { when: { do: review-supervised, answer: asked }, then: { steps: { review-supervised: met } } }
-      - { when: { do: review-supervised, answer: asked, answers: { asked-in-writing: no } }, then: { refused: [KE-L-12] } }
-      - { when: { do: review-supervised, answer: asked, without: asked-in-writing }, then: { refused: [KE-L-12] } }
-      - { when: { do: review-supervised, answer: not-asked, without: asked-in-writing }, then: { steps: { review-supervised: met } } }
-      - { when: { by: partnership-manager, do: review-supervised, answer: asked }, then: { refused: [KE-G-11] } }
-
   draft-report:
     name: The reviewer writes the draft report, which only those overseeing the review can read
     rules: [KE-G-12, KE-S-04]
     from: notified
     given: [{ at: 2026-08-03, reach: draft-report }]
     rows:
-      - { then: { steps: { draft-report: open, childs-account: open, review-supervised: open, report-sign-off: waits } } }
+      - { then: { steps: { draft-report: open, childs-account: open, review-supervised: not asked, report-sign-off: waits } } }
       - { when: { by: independent-reviewer, do: draft-report }, then: { steps: { draft-report: met, report-sign-off: open, final-report: waits } } }
       - { when: { do: draft-report, without: review-report }, then: { refused: [KE-G-12] } }
       - { when: { by: hospitals, do: draft-report }, then: { refused: [KE-G-12] } }
@@ -1123,13 +1069,12 @@ examples:
       - { when: { do: final-report }, then: { refused: [KE-G-12] } }
 
   report-completed:
-    name: The final report reflects the child's perspective, and later work waits for it
-    rules: [KE-G-12, KE-S-04, KE-E-14]
+    name: Later work waits for the final report
+    rules: [KE-G-12, KE-E-14]
     from: notified
     given: [{ at: 2026-09-01, involve: [hospitals] }, { reach: final-report }, { add: [family member, practitioner] }]
     rows:
       - { then: { steps: { recommendations-made: waits, staff-briefed: waits, family-shown-report: waits, publication: waits } } }
-      - { when: { do: final-report, without: childs-perspective }, then: { marked: { note: [KE-S-04] } } }
       - { when: { by: hospitals, do: final-report }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report }, then: { steps: { errors-passed-on: not asked, family-shown-report: open, family-told-date: waits, practitioners-prepared: waits } } }
       - { when: { do: final-report, answers: { errors-found: yes } }, then: { steps: { errors-passed-on: open } } }
@@ -1217,16 +1162,14 @@ examples:
       - { when: { by: hospitals, do: publication-told }, then: { refused: [KE-K-05] } }
 
   what-is-published:
-    name: The published report names the reviewer, harms no one and is available for a year
-    rules: [KE-P-03, KE-P-04, KE-P-06]
+    name: The published report names the reviewer and is available for a year
+    rules: [KE-P-03, KE-P-04]
     from: report-finished
     given: [{ decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse] }]
     rows:
       - { when: { do: published, answers: { can-be-read-until: 2027-10-01 } }, then: { steps: { published: met } } }
       - { when: { do: published, answers: { reviewer-named: no } }, then: { refused: [KE-P-03] } }
       - { when: { do: published, without: reviewer-named }, then: { refused: [KE-P-03] } }
-      - { when: { do: published, answers: { harms-nobody: no } }, then: { refused: [KE-P-06] } }
-      - { when: { do: published, without: harms-nobody }, then: { refused: [KE-P-06] } }
       - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }
       - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
       - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }
@@ -1310,7 +1253,7 @@ examples:
     from: below-notification-referred
     given: [{ at: 2026-04-20, reach: terms-drafted }]
     rows:
-      - { then: { steps: { imrs-asked: waits, imrs-returned: waits, review-supervised: waits, childs-account: waits, draft-report: waits, report-sign-off: waits } } }
+      - { then: { steps: { imrs-asked: waits, imrs-returned: waits, review-supervised: not asked, childs-account: waits, draft-report: waits, report-sign-off: waits } } }
       - { when: { do: terms-drafted }, then: { steps: { terms-drafted: met, imrs-asked: open, imrs-returned: waits } } }
       - { when: { do: terms-drafted, without: review-terms }, then: { refused: [KE-G-11] } }
       - { when: { by: hospitals, do: terms-drafted }, then: { refused: [KE-G-11] } }
@@ -1336,25 +1279,13 @@ examples:
       - { when: { by: hospitals, do: imrs-returned, answer: review, without: management-review }, then: { refused: [KE-G-11] } }
       - { when: { by: hospitals, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
 
-  practice-review-asked-in-writing:
-    name: The partners supervise the review and put any requests to the reviewer in writing
-    rules: [KE-G-11, KE-L-12]
-    from: below-notification-referred
-    given: [{ at: 2026-06-01, reach: final-report }]
-    rows:
-      - { when: { do: review-supervised, answer: asked }, then: { steps: { review-supervised: met } } }
-      - { when: { do: review-supervised, answer: asked, answers: { asked-in-writing: no } }, then: { refused: [KE-L-12] } }
-      - { when: { do: review-supervised, answer: asked, without: asked-in-writing }, then: { refused: [KE-L-12] } }
-      - { when: { do: review-supervised, answer: not-asked, without: asked-in-writing }, then: { steps: { review-supervised: met } } }
-      - { when: { by: partnership-manager, do: review-supervised, answer: asked }, then: { refused: [KE-G-11] } }
-
   practice-review-draft-report:
     name: For a Practice Review Group case, the reviewer writes the draft report, which only those overseeing the review can read
     rules: [KE-G-12, KE-S-04]
     from: below-notification-referred
     given: [{ at: 2026-08-03, reach: draft-report }]
     rows:
-      - { then: { steps: { draft-report: open, childs-account: open, review-supervised: open, report-sign-off: waits } } }
+      - { then: { steps: { draft-report: open, childs-account: open, review-supervised: not asked, report-sign-off: waits } } }
       - { when: { by: independent-reviewer, do: draft-report }, then: { steps: { draft-report: met, report-sign-off: open, final-report: waits } } }
       - { when: { do: draft-report, without: review-report }, then: { refused: [KE-G-12] } }
       - { when: { by: hospitals, do: draft-report }, then: { refused: [KE-G-12] } }
@@ -1379,13 +1310,12 @@ examples:
       - { when: { do: final-report }, then: { refused: [KE-G-12] } }
 
   practice-review-report-completed:
-    name: For a Practice Review Group case, the final report reflects the child's perspective, and later work waits for it
-    rules: [KE-G-12, KE-S-04, KE-E-14]
+    name: For a Practice Review Group case, later work waits for the final report
+    rules: [KE-G-12, KE-E-14]
     from: below-notification-referred
     given: [{ at: 2026-09-01, involve: [hospitals] }, { reach: final-report }, { add: [family member, practitioner] }]
     rows:
       - { then: { steps: { recommendations-made: waits, staff-briefed: waits, family-shown-report: waits, publication: waits } } }
-      - { when: { do: final-report, without: childs-perspective }, then: { marked: { note: [KE-S-04] } } }
       - { when: { by: hospitals, do: final-report }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report }, then: { steps: { errors-passed-on: not asked, family-shown-report: open, family-told-date: waits, practitioners-prepared: waits } } }
       - { when: { do: final-report, answers: { errors-found: yes } }, then: { steps: { errors-passed-on: open } } }
@@ -1566,16 +1496,14 @@ examples:
       - { when: { by: hospitals, do: publication-told }, then: { refused: [KE-K-05] } }
 
   practice-review-what-is-published:
-    name: The published report names the reviewer, harms no one and is available for a year
-    rules: [KE-P-03, KE-P-04, KE-P-06]
+    name: The published report names the reviewer and is available for a year
+    rules: [KE-P-03, KE-P-04]
     from: practice-review-report-finished
     given: [{ decide: publication, option: report, present: [practice-review-group/health] }]
     rows:
       - { when: { do: published, answers: { can-be-read-until: 2027-10-01 } }, then: { steps: { published: met } } }
       - { when: { do: published, answers: { reviewer-named: no } }, then: { refused: [KE-P-03] } }
       - { when: { do: published, without: reviewer-named }, then: { refused: [KE-P-03] } }
-      - { when: { do: published, answers: { harms-nobody: no } }, then: { refused: [KE-P-06] } }
-      - { when: { do: published, without: harms-nobody }, then: { refused: [KE-P-06] } }
       - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }
       - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
       - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }

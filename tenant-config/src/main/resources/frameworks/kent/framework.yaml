@@ -5,19 +5,13 @@ name: Kent Safeguarding Children Multi-Agency Partnership
 version: 5
 in force from: 2020-03-09
 changes: >-
-  Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
-  completion. Agency summaries can list key events, which are merged into one chronology. A practice review is due to be published
-  within 6 months, as Working Together requires. Preparatory tasks close once the decision is made. Reviews are divided into stages. The
-  report to the national Panel is drafted from the case record. GP surgeries are added as an agency. Sending a request to agencies
-  completes that task.
-  Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
-  version or sends the draft back. The case report is compiled from the agency summaries.
-  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
-  An alternative learning review is commissioned, overseen and published in the same way as a practice review, without the 6-month limit.
-  Any agency can refer a case to the Practice Review Group. The group records the method for each review.
-  A date of becoming aware cannot be before the incident.
-  The national Panel is told when the Practice Review Group commissions a practice review. Errors that a review finds are passed on.
-  Each agency can name its strategic safeguarding lead. A request can give its lawful basis. Updates to the framework have a register.
+  Fifth version. The Rapid Review Group's meeting records only the criteria, the outcome, the reasons and the view on a national review.
+  Everything else that the framework says must be recorded is written once, in the report, which cannot be signed off without it.
+  No one is asked to confirm what the case already shows, such as who decided or whether the meeting was minuted.
+  The agency summaries are collated as they arrive. A dispute about a request is raised in the case details.
+  Supervising a review, writing to the reviewer and notifying inspectorates are guidance beside the work, instead of tasks.
+  So are the ticks about the pack, the covering letter and avoiding harm in a publication.
+  Participants accept a confidentiality statement that they can read. No deadline, decision or statutory notice has changed.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -341,6 +335,9 @@ reviews:
         done: Agency summaries requested
         event: the agency summaries were requested
         who: partnership-manager
+        guidance:
+          - "Ask every agency that has been involved with the child or family."
+          - "If an agency disputes the request or does not comply, record this under “Manage case”, “Change case details”. The Rapid Review Group then takes it up."
         stage: Agency returns
         milestone: Requests
         needed until: decision
@@ -363,6 +360,9 @@ reviews:
         done: Agency summary received
         event: the agency summaries were received
         who: each involved agency
+        guidance:
+          - "Share only what the review needs, check that it is about the right person, and separate fact from opinion."
+          - "You may share information without consent where necessary. Record your decision and reasons under your own agency's procedures."
         stage: Agency returns
         milestone: Returns
         needed until: decision
@@ -412,7 +412,7 @@ reviews:
             cites: Framework, Initial scoping
             level: refuse
             assumed: The Partnership Team decides this with the chair of the Rapid Review Group.
-          sharing-decision: { name: "Why are you sharing this, and is it with or without consent?", hint: "Share only what is needed, and separate fact from opinion. Check that it is about the right person, and send it only through this service. Tell the person if it is safe to do so.", takes: text, for: summary }
+          sharing-decision: { name: "Why are you sharing this, and is it with or without consent?", hint: "Share only what is needed, and separate fact from opinion. Check that it is about the right person, and send it only through this service. Tell the person if it is safe to do so.", takes: text, for: summary, replaced by: guidance }
         limits:
           - rule: KE-H-03
             says: Agencies return their summaries within 9 days, by day 10.
@@ -426,6 +426,7 @@ reviews:
         task: Collate the agency summaries
         done: Agency summaries collated
         who: partnership-manager
+        done with: agency-summaries
         stage: Agency returns
         needed until: decision
         after: [summaries-requested]
@@ -445,7 +446,8 @@ reviews:
         done: Outcome of the information dispute recorded
         event: the group considered the information dispute
         who: rapid-review-group
-        when: { fact: information-refused }
+        guidance: ["Try to resolve it with the agency's strategic safeguarding lead before it goes to the safeguarding partners."]
+        when: { fact: information-refused, if not known: no }
         after: [summaries-requested]
         rule: KE-J-02
         says: If an agency disputes or does not comply with a formal information request, the Rapid Review Group seeks to resolve this with the agency's strategic safeguarding lead. If it cannot be resolved promptly, it is escalated to the safeguarding partners for formal action.
@@ -463,6 +465,7 @@ reviews:
         task: Take formal action on the information request
         done: Formal action taken
         who: safeguarding-partner
+        guidance: ["The safeguarding partners may take legal action if information is withheld without good reason."]
         after: [{ information-dispute: not-resolved }]
         rule: KE-J-02
         set by case: The framework does not set a deadline.
@@ -474,6 +477,7 @@ reviews:
         done: Papers sent to the Rapid Review Group
         event: the report was sent
         who: partnership-manager
+        guidance: ["Attach the local authority's serious incident notification to the case, so that it is in the pack."]
         stage: Decision
         milestone: Pack
         needed until: decision
@@ -483,7 +487,7 @@ reviews:
         tells: rapid-review-group
         asks:
           referral-in-pack: { name: Is the notification form in the pack?, takes: yes or no, prefill: whether the referral is in the pack, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
-          notification-in-pack: { name: Is the local authority's serious incident notification in the pack?, takes: yes or no, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
+          notification-in-pack: { name: Is the local authority's serious incident notification in the pack?, takes: yes or no, personal: no, must be: yes, newly required: yes, rule: KE-M-01, replaced by: guidance }
           returns-in-pack: { name: Are all the agency summaries in the pack?, takes: yes or no, prefill: whether all returns are in the pack, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
         limits:
           - rule: KE-H-05
@@ -498,6 +502,9 @@ reviews:
         done: Decision recorded
         event: the Rapid Review Group made its decision
         who: rapid-review-group
+        guidance:
+          - "Consider the case against the criteria in Working Together. Meeting them does not mean that a review must be held."
+          - "Discuss the children's safety, the learning so far and your reasons on a national review. These are written in the report."
         takes a reason: [{ rule: KE-D-02, says: A meeting is held by telephone or video only where this is essential to meet the timescale., cites: "Framework, Timetable", level: warn, held: online }]
         stage: Decision
         milestone: Meeting
@@ -551,9 +558,10 @@ reviews:
             says: The group decides whether to hold a practice review, an alternative learning review or no review, and recommends whether a national review is needed.
             cites: Framework, Rapid Review meeting
             level: refuse
-          national-review-reasons: { name: What are the reasons for your view on a national review?, takes: text, rule: KE-I-04 }
+          national-review-reasons: { name: What are the reasons for your view on a national review?, takes: text, rule: KE-I-04, replaced by: the report }
           why-no-more-learning:
             name: Why is there no further learning to be gained?
+            replaced by: the report
             takes: text
             for: [alternative, none]
             rule: KE-I-05
@@ -562,17 +570,19 @@ reviews:
             level: refuse
           considered-against:
             name: Was the case considered against the criteria in Working Together?
+            replaced by: the record
             takes: yes or no
             personal: no
             rule: KE-G-04
             says: The meeting must record the eleven points listed in the framework, including the criteria considered and who made the decision.
             cites: Framework, Rapid Review meeting
             level: refuse
-          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, rule: KE-G-04 }
-          case-facts: { name: What happened?, hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, rule: KE-G-04 }
-          agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, prefill: agencies that took part, rule: KE-G-04 }
+          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, rule: KE-G-04, replaced by: the report }
+          case-facts: { name: What happened?, hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, rule: KE-G-04, replaced by: the report }
+          agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, prefill: agencies that took part, rule: KE-G-04, replaced by: the record }
           agencies-missing:
             name: Did any agency that you would expect to contribute not take part, and why?
+            replaced by: the report
             hint: Enter “none” if all the expected agencies took part.
             takes: text
             prefill: agencies that did not take part
@@ -580,9 +590,10 @@ reviews:
             says: The record must explain the absence of any agency that would usually be expected to contribute.
             cites: Framework, Rapid Review meeting
             level: refuse
-          who-decided: { name: Who was involved in making the decision?, takes: text, prefill: decision makers, rule: KE-G-04 }
+          who-decided: { name: Who was involved in making the decision?, takes: text, prefill: decision makers, rule: KE-G-04, replaced by: the record }
           learning:
             name: What learning has been identified, either new or repeated from previous reviews?
+            replaced by: the report
             takes: text
             rule: KE-G-03
             says: The rapid review concludes with the learning identified, action already taken, any further recommendations and the decision.
@@ -590,16 +601,18 @@ reviews:
             level: refuse
           learning-spread:
             name: How will the learning be shared?
+            replaced by: the report
             takes: text
             rule: KE-O-04
             says: The meeting must record how any immediate learning will be shared.
             cites: Framework, Rapid Review meeting
             level: refuse
-          more-learning: { name: What potential is there for additional learning?, hint: Enter “none” if there is none., takes: text, rule: KE-G-04 }
-          action-taken: { name: What action has already been taken?, takes: text, rule: KE-G-03 }
-          recommendations: { name: What further action is recommended?, takes: text, rule: KE-G-03 }
+          more-learning: { name: What potential is there for additional learning?, hint: Enter “none” if there is none., takes: text, rule: KE-G-04, replaced by: the report }
+          action-taken: { name: What action has already been taken?, takes: text, rule: KE-G-03, replaced by: the report }
+          recommendations: { name: What further action is recommended?, takes: text, rule: KE-G-03, replaced by: the report }
           minuted:
             name: Was the meeting minuted?
+            replaced by: the record
             takes: yes or no
             personal: no
             must be: yes
@@ -614,6 +627,9 @@ reviews:
         done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: chair of rapid-review-group
+        guidance:
+          - "Send the report with its covering letter and any supporting documents."
+          - "A good report says what happened, why professionals decided as they did, how agencies worked together, whether any shortcomings are common, what should be done differently and how agencies will learn."
         stage: Decision
         clock: Report due with the national Panel
         milestone: Report
@@ -635,6 +651,7 @@ reviews:
         asks:
           covering-letter:
             name: Have you included the covering letter and supporting documents?
+            replaced by: guidance
             takes: yes or no
             personal: no
             must be: yes
@@ -645,20 +662,22 @@ reviews:
         must contain:
           what-happened:
             name: A brief overview of what happened and the context
+            replaced by: guidance
             rule: KE-G-06
             says: A good report sets out what happened, why professionals made the decisions they did, how agencies worked together, whether any shortcomings are common in practice, what would need to be done differently and how agencies will learn from the case.
             cites: "Framework, Decision making"
             level: warn
-          why-decided: { name: Why professionals made the decisions they did, rule: KE-G-06 }
-          how-together: { name: "How agencies worked together, and any shortcomings", rule: KE-G-06 }
-          common-practice: { name: Whether any shortcomings are common in practice, rule: KE-G-06 }
-          done-differently: { name: What would need to be done differently, rule: KE-G-06 }
-          how-learned: { name: What needs to happen for agencies to learn from the case, rule: KE-G-06 }
+          why-decided: { name: Why professionals made the decisions they did, rule: KE-G-06, replaced by: guidance }
+          how-together: { name: "How agencies worked together, and any shortcomings", rule: KE-G-06, replaced by: guidance }
+          common-practice: { name: Whether any shortcomings are common in practice, rule: KE-G-06, replaced by: guidance }
+          done-differently: { name: What would need to be done differently, rule: KE-G-06, replaced by: guidance }
+          how-learned: { name: What needs to happen for agencies to learn from the case, rule: KE-G-06, replaced by: guidance }
       reviewer-commissioned:
         duty: Reviewer commissioned
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        guidance: ["The safeguarding partners supervise the review's progress and quality. Put any request to the reviewer in writing, from “Reviewer and costs”."]
         appoints: independent-reviewer
         phase: Local review, commissioning
         stage: Review
@@ -690,6 +709,7 @@ reviews:
         task: Check the review's progress and quality
         done: Progress and quality checked
         who: safeguarding-partner
+        replaced by: guidance
         after: [reviewer-commissioned]
         rule: KE-G-11
         says: The safeguarding partners supervise the review to make sure that its progress and quality are satisfactory.
@@ -708,7 +728,6 @@ reviews:
             says: Any request to the reviewer for information must be made in writing.
             cites: Framework, Local Child Safeguarding Practice Reviews
             level: refuse
-        set by case: The framework does not set a deadline.
       family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
@@ -802,6 +821,7 @@ reviews:
         task: Submit the draft report for sign-off
         done: Draft report submitted
         who: independent-reviewer
+        guidance: ["Reflect the child's perspective and the family context. Write so that publication harms no child or adult at risk."]
         stage: Review
         after: [reviewer-commissioned]
         newly required: yes
@@ -820,6 +840,7 @@ reviews:
         task: Sign off the report
         done: Sign-off decision recorded
         who: rapid-review-group
+        guidance: ["Check that the review is of satisfactory quality, and reflects the child's perspective and the family context."]
         stage: Review
         after: [draft-report]
         newly required: yes
@@ -846,7 +867,7 @@ reviews:
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
-          childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
+          childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes, replaced by: guidance }
           errors-found: {}
         set by case: The framework does not set a deadline.
       errors-passed-on:
@@ -919,6 +940,7 @@ reviews:
         task: Brief your staff on the learning
         done: Staff briefed on the learning
         who: each involved agency
+        guidance: ["Brief the staff whose work the review's learning affects, and say what has changed in their practice."]
         after: [final-report]
         rule: KE-O-02
         says: Agencies must make sure that their staff are fully briefed on the learning.
@@ -990,6 +1012,7 @@ reviews:
         done: Report or improvements published
         event: the report or improvements were published
         who: partnership-manager
+        guidance: ["Check that nothing you publish could harm the welfare of any child or adult at risk involved in the case."]
         stage: Publication
         clock: Publication due
         milestone: Publish
@@ -1003,6 +1026,7 @@ reviews:
           reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03, prefill: whether the reviewer is named }
           harms-nobody:
             name: Is it written in a way that avoids harm to any child or adult at risk?
+            replaced by: guidance
             takes: yes or no
             personal: no
             must be: yes
@@ -1034,6 +1058,7 @@ reviews:
         task: Update the Executive Board
         done: Executive Board updated
         who: partnership-manager
+        guidance: ["Tell the Executive Board what the group decided. The national Panel's response is passed on when it arrives."]
         after: [decision]
         rule: KE-K-04
         says: The Executive Board is kept informed of the group's decisions and the national Panel's response.
@@ -1046,6 +1071,7 @@ reviews:
         task: Record the national Panel's response
         done: National Panel's response recorded
         who: partnership-manager
+        guidance: ["Record this when the national Panel replies, and pass it on to the Executive Board."]
         after: [outcome-to-panel]
         newly required: yes
         rule: KE-Q-02
@@ -1059,19 +1085,21 @@ reviews:
         task: Notify agencies of the outcome
         done: Agencies notified of the outcome
         who: partnership-manager
+        guidance: ["Each agency decides whether it must notify its own inspectorate. The email reminds them."]
         after: [decision]
         rule: KE-K-02
         says: Other agencies, including the referring agency, are informed of the outcome.
         cites: "Framework, Decision making"
         level: remind
         tells: [the agencies involved, the agency that referred]
-        notice says: The safeguarding partners have reached a decision.
+        notice says: The safeguarding partners have reached a decision. If your inspectorate requires you to report rapid reviews, please notify it.
         set by case: The framework does not set a deadline.
       inspectorates-told:
         duty: Agency's inspectorate notified
         task: Notify your inspectorate, if required
         done: Inspectorate notification recorded
         who: each involved agency
+        replaced by: guidance
         after: [decision]
         rule: KE-K-03
         says: Agencies notify their own inspectorates as required.
@@ -1080,12 +1108,12 @@ reviews:
         answers: { told: Told, not-needed: Notification not required }
         asks:
           inspectorate: { name: Which inspectorate did you notify?, takes: short text, for: told }
-        set by case: The framework does not set a deadline.
       rationale-shared:
         duty: Rationale shared
         task: Share the reasons for the decision
         done: Reasons for the decision shared
         who: partnership-manager
+        guidance: ["Agree the wording with the safeguarding partners, then give it to the partners concerned and the family. Do not share case documents."]
         after: [decision]
         rule: KE-I-06
         says: The reasons for the decision are shared with all relevant partners, including families.
@@ -1112,13 +1140,13 @@ reviews:
           drafted from: [looked-after]
         what-happened:
           name: What happened
-          hint: Give the facts and their context in brief. Do not include a long chronology.
+          hint: Give the facts and their context in brief, without a long chronology.
           drafted from: [died, seriously-harmed, abuse, what-happened, case-facts]
           covers: [what-happened]
         immediate-safety:
           name: Immediate safety
-          hint: Say how this child and any other children are being kept safe now.
-          drafted from: [children-safe]
+          hint: Bring what the notification said up to date.
+          drafted from: [present-safety, children-safe]
         daily-life:
           name: The child's daily life, voice and identity
           hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
@@ -1131,22 +1159,22 @@ reviews:
           optional: yes
         learning:
           name: Learning so far
-          hint: Say what has been learnt, what needs to be done differently and how agencies will learn from it. Agreed actions are listed automatically.
+          hint: Include what needs to be done differently. Agreed actions are listed automatically.
           shows: actions
-          drafted from: [learning, action-taken, recommendations, learning-spread]
+          drafted from: [learning, summary-action, action-taken, summary-recommendations, recommendations, learning-spread]
           covers: [done-differently, how-learned]
         local-review:
           name: Decision on a local review
-          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          hint: The criteria and reasons come from the meeting.
           shows: decision
           drafted from: [improvements, recurrent-themes, agencies-together, panel-suggested, other-reviews, reasons, more-learning, why-no-more-learning]
         national-review:
           name: View on a national review
-          hint: Say whether the case raises issues that are complex or of national importance, and why.
+          hint: Consider whether the case raises issues that are complex or of national importance.
           drafted from: [national-review, national-review-reasons]
         agencies:
           name: Agencies
-          hint: Explain why any agency that would be expected to contribute did not.
+          hint: Each agency's involvement comes from its summary.
           shows: agencies
           drafted from: [agencies-missing]
         who-decided:
@@ -1193,6 +1221,7 @@ reviews:
         done: Decision recorded
         event: the Practice Review Group made its decision
         who: practice-review-group
+        guidance: ["Consider the case against the criteria in Working Together. Good practice, poor practice or a near miss can also justify a review."]
         stage: Decision
         rule: KE-I-08
         options:
@@ -1232,6 +1261,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        guidance: ["The safeguarding partners supervise the review's progress and quality. Put any request to the reviewer in writing, from “Reviewer and costs”."]
         appoints: independent-reviewer
         phase: Local review, commissioning
         stage: Review
@@ -1255,6 +1285,7 @@ reviews:
         task: Check the review's progress and quality
         done: Progress and quality checked
         who: safeguarding-partner
+        replaced by: guidance
         after: [reviewer-commissioned]
         rule: KE-G-11
         answers: { asked: Information was requested from the reviewer, not-asked: No information was needed }
@@ -1267,7 +1298,6 @@ reviews:
             for: asked
             must be: yes
             rule: KE-L-12
-        set by case: The framework does not set a deadline.
       family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
@@ -1357,6 +1387,7 @@ reviews:
         task: Submit the draft report for sign-off
         done: Draft report submitted
         who: independent-reviewer
+        guidance: ["Reflect the child's perspective and the family context. Write so that publication harms no child or adult at risk."]
         stage: Review
         after: [reviewer-commissioned]
         newly required: yes
@@ -1375,6 +1406,7 @@ reviews:
         task: Sign off the report
         done: Sign-off decision recorded
         who: practice-review-group
+        guidance: ["Check that the review is of satisfactory quality, and reflects the child's perspective and the family context."]
         stage: Review
         after: [draft-report]
         newly required: yes
@@ -1398,7 +1430,7 @@ reviews:
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
-          childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
+          childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes, replaced by: guidance }
           errors-found: {}
         set by case: The framework does not set a deadline.
       errors-passed-on:
@@ -1461,6 +1493,7 @@ reviews:
         task: Brief your staff on the learning
         done: Staff briefed on the learning
         who: each involved agency
+        guidance: ["Brief the staff whose work the review's learning affects, and say what has changed in their practice."]
         after: [final-report]
         rule: KE-O-02
         answers: { briefed: Briefed, nobody: Not relevant to our staff }
@@ -1516,6 +1549,7 @@ reviews:
         done: Report or improvements published
         event: the report or improvements were published
         who: partnership-manager
+        guidance: ["Check that nothing you publish could harm the welfare of any child or adult at risk involved in the case."]
         stage: Publication
         clock: Publication due
         milestone: Publish
@@ -1526,6 +1560,7 @@ reviews:
           reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03, prefill: whether the reviewer is named }
           harms-nobody:
             name: Is it written in a way that avoids harm to any child or adult at risk?
+            replaced by: guidance
             takes: yes or no
             personal: no
             must be: yes
@@ -1547,6 +1582,7 @@ reviews:
         task: Share the reasons for the decision
         done: Reasons for the decision shared
         who: partnership-manager
+        guidance: ["Agree the wording with the safeguarding partners, then give it to the partners concerned and the family. Do not share case documents."]
         after: [decision]
         rule: KE-I-06
         tells: [the partners concerned, the family]
@@ -1762,12 +1798,12 @@ access:
       level: refuse
       assumed: Participants cannot see a case until they have declared that they have no conflict of interest, or it has been recorded how their conflict was managed. This does not apply to the Partnership Team or the Independent Scrutineer.
     confidentiality:
-      name: I have signed the confidentiality agreement and will comply with it
+      name: I agree to keep this case confidential, to use what I see only for this review, to share it only with colleagues who need it for the review, and to keep any copy secure
       rule: KE-M-04
       says: All participants in a review must sign and comply with a confidentiality agreement.
       cites: "Framework, Approach to reviews"
       level: refuse
-      assumed: Participants cannot see a case until they have confirmed that they have signed the agreement.
+      assumed: The framework gives no wording for the agreement. Accepting this statement counts as signing it, and participants cannot see a case until they have done so.
 
 learning:
   rule: KE-O-01
@@ -1844,7 +1880,7 @@ rules:
     says: The stages of a rapid review are, in order, the notification, the request for summaries, agency summaries, the case report, the papers, the meeting and decision, and the report to the national Panel.
     cites: Framework, Timetable
     level: refuse
-    assumed: The case report can be produced while a summary is outstanding. The group explains any omission when it makes its decision. Papers tabled at the meeting count as sent on that day.
+    assumed: The case report is the pack, which is compiled as the summaries arrive and can be sent while one is outstanding. The report to the national Panel explains any omission. Papers tabled at the meeting count as sent on that day.
   - rule: KE-I-02
     says: The decision is made locally before anything is sent to the national Panel.
     cites: "Framework, Decision making"

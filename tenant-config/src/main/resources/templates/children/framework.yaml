@@ -225,6 +225,7 @@ reviews:
         task: Send your agency's return
         done: Return received
         who: each involved agency
+        guidance: ["Say what your agency knows about the child and family. Reply even if you hold no information."]
         stage: Agency returns
         needed until: decision
         rule: NA-C-29
@@ -239,6 +240,9 @@ reviews:
         done: Decision recorded
         event: the safeguarding partners made their decision
         who: safeguarding-partners
+        guidance:
+          - "Also consider any concern about one agency's actions, a lack of agency involvement, the involvement of several areas, or an institutional setting."
+          - "Discuss the children's safety, the learning so far and your view on a national review. These are written in the report."
         stage: Decision
         clock: Report due with the national Panel
         milestone: Decision
@@ -269,14 +273,15 @@ reviews:
           panel-view: { rule: NA-C-15 }
           what-happened:
             name: Briefly, what happened?
+            replaced by: the report
             takes: text
             rule: NA-C-14
             says: A rapid review records the facts, immediate safeguarding arrangements, any immediate learning and the reasons for the decision.
             cites: Panel
             level: warn
             assumed: These questions follow the national Panel's 2019 guidance. They have not been checked against its June 2025 guidance.
-          safe-now: { name: What immediate safeguarding arrangements are in place for everyone involved?, takes: text, rule: NA-C-14 }
-          learnt: { name: "What learning has been identified, and how will it be shared?", takes: text, rule: NA-C-14 }
+          safe-now: { name: What immediate safeguarding arrangements are in place for everyone involved?, takes: text, rule: NA-C-14, replaced by: the report }
+          learnt: { name: "What learning has been identified, and how will it be shared?", takes: text, rule: NA-C-14, replaced by: the report }
           reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-C-14 }
       outcome-sent:
         duty: Outcome sent to the national Panel
@@ -284,6 +289,7 @@ reviews:
         done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: business-manager
+        guidance: ["Send the report with its covering letter as soon as it is signed off."]
         stage: Decision
         clock: Report due with the national Panel
         after: [decision]
@@ -429,6 +435,7 @@ reviews:
         done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
+        guidance: ["Allow at least 7 working days between sending the report and publishing it."]
         phase: Local child safeguarding practice review, publication
         stage: Publication
         milestone: To Panel
@@ -502,8 +509,8 @@ reviews:
           drafted from: [died, seriously-harmed, abuse, what-happened]
         immediate-safety:
           name: Immediate safety
-          hint: Say how this child and any other children are being kept safe now.
-          drafted from: [safe-now]
+          hint: Bring what the referral said up to date.
+          drafted from: [present-safety, safe-now]
         daily-life:
           name: The child's daily life, voice and identity
           hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
@@ -514,7 +521,7 @@ reviews:
           optional: yes
         learning:
           name: Learning so far
-          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          hint: Agreed actions are listed automatically.
           shows: actions
           drafted from: [learnt]
         local-review:
@@ -760,7 +767,7 @@ reviews:
     steps:
       sent: { duty: Self-assessment sent to the organisations, task: Set up and send the self-assessment, done: Self-assessment sent, who: business-manager, requests: self-assessments, needed until: audit-findings, rule: NA-S-03 }
       concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: business-manager, for each: urgent concern, even when closed: yes, rule: NA-S-03, set by case: Each concern is due on the day it is raised. }
-      moderated: { duty: Moderation finished, task: Finish moderating the self-assessments, done: Moderation finished, who: business-manager, after: [sent], needed until: audit-findings, rule: NA-S-03 }
+      moderated: { duty: Moderation finished, task: Finish moderating the self-assessments, done: Moderation finished, who: business-manager, after: [sent], needed until: audit-findings, rule: NA-S-03, guidance: ["Compare each organisation's grades with its evidence before the findings go to the safeguarding partners."] }
       self-assessments: { duty: Self-assessment returned, task: Send your agency's self-assessment, done: Self-assessment returned, who: each involved agency, after: [sent], needed until: audit-findings, rule: NA-S-03, by: { answer: assessments-due } }
       audit-findings:
         decision: Findings of the audit

@@ -34,7 +34,7 @@ class ReportTemplateTest {
 
   @Test
   void names_only_steps_and_questions_that_it_can_use() {
-    assertThat(errorsAfter("drafted from: [children-safe]", "drafted from: [knows-research]"))
+    assertThat(errorsAfter("drafted from: [looked-after]", "drafted from: [knows-research]"))
         .extracting(FrameworkError::kind)
         .containsExactly(FrameworkError.Kind.DANGLING);
     assertThat(errorsAfter("covers: [what-happened]", "covers: [case-facts]"))

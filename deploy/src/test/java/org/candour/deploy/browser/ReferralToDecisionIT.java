@@ -93,7 +93,6 @@ class ReferralToDecisionIT extends BrowserTest {
     v.declares(aCase);
     v.answersForAgency(aCase, "agency-summaries", "summary");
     v.signInAs("Diane Whitlock");
-    v.does(aCase, "collated", BrowserUser.weekdaysAgo(0));
     v.doesManually(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
     String meeting = v.schedulesMeeting(aCase, "decision");
     v.recordsDeclarations(meeting);

@@ -19,8 +19,11 @@ import org.candour.application.common.sections.ReportText;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.config.BundledFrameworks;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.AfterAll;
@@ -36,6 +39,7 @@ class KentReportTest {
   private static final TenantUser UNIT = ReportingFixture.user("kent", "diane-whitlock");
   private static final String REVIEW = "review-1";
   private static final String RETURNS = "agency-summaries";
+  private static final String SENT = "outcome-to-panel";
 
   private static ReportingFixture fixture;
   private static ReportView report;
@@ -125,14 +129,57 @@ class KentReportTest {
   }
 
   @Test
-  void is_recorded_as_sent_with_one_question_and_no_yes_that_nobody_signed() {
-    ReportSending sending =
-        new ReportSending(report, report.review().type().step("outcome-to-panel").orElseThrow());
+  void needs_in_writing_what_the_meeting_no_longer_asks() {
+    assertThat(questions(report))
+        .contains(
+            "What immediate safeguarding arrangements are in place for any children involved?",
+            "What action has already been taken?",
+            "How will the learning be shared?",
+            "Why is there no further learning to be gained?",
+            "What are the reasons for your view on a national review?");
+    assertThat(undecided().missingSections())
+        .extracting(ReportSection::id)
+        .contains(
+            "what-happened", "immediate-safety", "learning", "local-review", "national-review");
+    assertThat(report.missingSections()).isEmpty();
+  }
+
+  @Test
+  void asks_why_an_agency_did_not_take_part_only_while_its_summary_is_missing() {
+    String question = "Did any agency that you would expect to contribute not take part, and why?";
+
+    assertThat(questions(undecided())).contains(question);
+    assertThat(questions(report)).doesNotContain(question);
+  }
+
+  @Test
+  void is_recorded_as_sent_with_only_a_date() {
+    Step step = report.review().type().step(SENT).orElseThrow();
+
+    assertThat(new ReportSending(report, step).questions()).isEmpty();
+  }
+
+  @Test
+  void under_version_4_is_recorded_as_sent_with_one_question_and_no_yes_that_nobody_signed() {
+    Step step =
+        BundledFrameworks.framework(new PartnershipId("kent"), 4)
+            .pathway("rapid-review")
+            .flatMap(type -> type.step(SENT))
+            .orElseThrow();
+    ReportSending sending = new ReportSending(undecided(), step);
 
     assertThat(sending.questions())
         .extracting(question -> question.field().id())
         .containsExactly("covering-letter");
     assertThat(sending.command(Map.of()).answers())
         .containsEntry("why-decided", new Value.YesNo(false));
+  }
+
+  private static ReportView undecided() {
+    return reports().filter(found -> !found.decided()).findFirst().orElseThrow();
+  }
+
+  private static List<String> questions(ReportView view) {
+    return view.sections().stream().flatMap(section -> section.questions().stream()).toList();
   }
 }

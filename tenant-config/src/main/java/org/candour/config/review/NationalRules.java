@@ -21,6 +21,7 @@ import org.candour.config.prose.PolicyClause;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.form.Replacement;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
@@ -35,6 +36,8 @@ import org.candour.domain.rule.Rule;
  * known to be harmless: wording, a stricter limit or an added requirement.
  */
 final class NationalRules {
+  private static final String REPLACED_BY = "replaced by";
+  private static final String DONE_WITH = "done with";
 
   private final Framework oldFramework;
   private final Framework newFramework;
@@ -181,9 +184,12 @@ final class NationalRules {
 
   private void compareKey(String rule, PolicyPath at, String key, PolicyNode old, PolicyNode now) {
     PolicyPath path = at.child(key);
+    if (staysRequired(at, key, now)) {
+      return;
+    }
     if (!old.exists() || old.is("not set") || old.is("no")) {
       if (KeyGroup.RELAXING.contains(key) && !now.is("no")) {
-        report(rule, path, key.equals("closes") ? "now ends the review" : "applies in fewer cases");
+        report(rule, path, relaxation(key));
       }
     } else if (key.equals("who")) {
       changes(rule, at, path)
@@ -213,6 +219,22 @@ final class NationalRules {
               ? WordDiff.of(named(before, old), named(after, now))
               : "changed");
     }
+  }
+
+  /** Whether it is asked for again, or is a question that must be answered in the report. */
+  private static boolean staysRequired(PolicyPath at, String key, PolicyNode now) {
+    if (!now.exists()) {
+      return key.equals(REPLACED_BY) || key.equals(DONE_WITH);
+    }
+    return key.equals(REPLACED_BY) && !at.isStep() && now.is(Replacement.REPORT.keyword());
+  }
+
+  private static String relaxation(String key) {
+    return switch (key) {
+      case "closes" -> "now ends the review";
+      case REPLACED_BY, DONE_WITH -> "no one is asked for it any more";
+      default -> "applies in fewer cases";
+    };
   }
 
   private static boolean isHarmless(PolicyPath at, String key, PolicyNode old, PolicyNode now) {

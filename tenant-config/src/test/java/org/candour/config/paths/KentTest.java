@@ -132,20 +132,10 @@ class KentTest {
   }
 
   @Test
-  void without_a_practice_review_it_must_be_explained_why_nothing_more_can_be_learned() {
-    String meeting = meets();
-    String refused =
-        path.refused(path.decides(GROUP, meeting, "decision", "none", answers(Map.of()), ayes()));
-    assertTrue(refused.contains("KE-I-05"), refused);
-    assertEquals(1, refused.lines().count());
-    path.does(
-        path.decides(
-            GROUP,
-            meeting,
-            "decision",
-            "none",
-            answers(Map.of("why-no-more-learning", text("Invented."))),
-            ayes()));
+  void an_integration_can_still_say_why_nothing_more_can_be_learned() {
+    decide("none", answers(Map.of("why-no-more-learning", text("Invented."))));
+
+    assertEquals(State.MET, path.step("decision").state());
   }
 
   @ParameterizedTest

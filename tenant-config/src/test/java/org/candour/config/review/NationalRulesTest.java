@@ -60,6 +60,29 @@ class NationalRulesTest {
   }
 
   @Test
+  void aQuestionMayMoveToTheReportButNotBecomeGuidance() {
+    ParsedDraft asked = parsed(BASE.replace(", replaced by: the report", ""));
+    ParsedDraft dropped =
+        parsed(BASE.replace(", replaced by: the report", ", replaced by: guidance"));
+
+    assertThat(DraftComparison.of(asked, PARSED).orElseThrow().departures()).isEmpty();
+    assertThat(DraftComparison.of(PARSED, asked).orElseThrow().departures()).isEmpty();
+    assertThat(DraftComparison.of(asked, dropped).orElseThrow().departures())
+        .flatExtracting(Departure::changes)
+        .isNotEmpty()
+        .allMatch(change -> change.endsWith("no one is asked for it any more"));
+  }
+
+  @Test
+  void kentsFifthVersionWeakensNoNationalRule() {
+    PartnershipId kent = new PartnershipId("kent");
+    String fourth = new String(BundledFrameworks.text(kent, 4), StandardCharsets.UTF_8);
+    String fifth = new String(BundledFrameworks.text(kent, 5), StandardCharsets.UTF_8);
+
+    assertThat(compare(fourth, fifth).departures()).isEmpty();
+  }
+
+  @Test
   void stricterSettingsAndWordingNeedNoReason() {
     String draft = put(BASE, LIMIT + ".within", "3 working days");
     draft = put(draft, NOTICE + ".duty", "Panel told");

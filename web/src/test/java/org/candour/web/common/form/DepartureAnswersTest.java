@@ -42,7 +42,7 @@ class DepartureAnswersTest {
 
   @Test
   void a_rule_that_refuses_ignores_the_reason() {
-    assertThat(errors("kent", "decision", "minuted", "no", "No time."))
+    assertThat(errors("kent", "published", "reviewer-named", "no", "No time."))
         .singleElement()
         .matches(error -> !error.overridable());
   }

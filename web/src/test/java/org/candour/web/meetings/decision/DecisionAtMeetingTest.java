@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
+import org.candour.config.BundledFrameworks;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
@@ -23,6 +25,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Poll;
 import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
@@ -38,8 +41,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DecisionAtMeetingTest {
+  /** Its decision still asks the questions that are filled in from the record. */
+  private static final Framework VERSION_4 =
+      BundledFrameworks.framework(new PartnershipId("kent"), 4);
+
   private final CasePageFixture kent =
-      CasePageFixture.withStep("kent", "agency-summaries").advance();
+      CasePageFixture.of(VERSION_4, VERSION_4.pathway("rapid-review").orElseThrow())
+          .orElseThrow()
+          .advance();
   private final MeetingView meeting =
       kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
   private final MultivaluedMap<String, String> fields =
@@ -88,6 +97,23 @@ class DecisionAtMeetingTest {
   void puts_the_criteria_first_and_the_reasons_before_the_other_questions() {
     assertThat(page().questions().criteria()).isNotEmpty().allMatch(Question::isYesOrNo);
     assertThat(page().questions().others().get(0).question().name()).isEqualTo("answer-reasons");
+  }
+
+  @Test
+  void asks_only_the_criteria_and_three_questions_under_kents_current_version() {
+    CasePageFixture current = CasePageFixture.withStep("kent", "agency-summaries").advance();
+    MeetingView held = current.meeting((Step.Decision) current.type.step("decision").orElseThrow());
+
+    DecisionPage.Questions questions =
+        DecisionForm.of(held, held.status().items().get(0), current.view(), CasePageFixture.NOW)
+            .orElseThrow()
+            .model(new FormView(data(), List.of(), ""))
+            .questions();
+
+    assertThat(questions.criteria()).hasSize(8);
+    assertThat(questions.others())
+        .extracting(asked -> asked.question().name())
+        .containsExactly("answer-reasons", "answer-other-reviews", "answer-national-review");
   }
 
   @Test
