@@ -485,13 +485,19 @@ final class CanarySteps {
     }
   }
 
-  /** Writes a section of the review's report, which the chair then returns for changes. */
+  /**
+   * Writes the required sections of the review's report, which the chair then returns for changes.
+   */
   void returnReport() {
     String entries = subject.caseUrl() + "/reviews/review-1/report/entries";
-    subject.post(
-        UNIT,
-        entries,
-        "{'do': 'save-section', 'section': 'national-review', 'text': '$REPORT_TEXT'}");
+    for (String section :
+        List.of("what-happened", "immediate-safety", "learning", "national-review")) {
+      subject.post(
+          UNIT,
+          entries,
+          "{'do': 'save-section', 'section': '%s', 'text': '$REPORT_TEXT'}",
+          section);
+    }
     subject.post(UNIT, entries, "{'do': 'submit-report', 'chair': '@DECIDER'}");
     JsonNode submitted =
         subject.post(
