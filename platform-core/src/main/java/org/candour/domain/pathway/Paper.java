@@ -43,12 +43,9 @@ public record Paper(
    */
   public record Merge(String question, String by) {}
 
-  /** Whether it only puts the referral with other answers, unrestricted, as every pack does. */
+  /** Whether it only puts the referral with other answers, as every pack does. */
   public boolean repeatsPack() {
-    return drawnFrom.contains(REFERRAL)
-        && seenBy.isEmpty()
-        && draftUntil.isEmpty()
-        && merges.isEmpty();
+    return drawnFrom.contains(REFERRAL) && draftUntil.isEmpty() && merges.isEmpty();
   }
 
   /** Returns the name of a source step as used in a sentence. */

@@ -128,7 +128,9 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
                         TaskOwner.BUSINESS_UNIT,
                         isReturn && dated.size() == 1
                             ? "Chase " + dated.get(0).owner().name()
-                            : name)
+                            : name,
+                        // Once the review has gone on without it, it must not outrank what is due.
+                        status.owedAfterDecision() ? List.of() : status.due())
                     .notBefore(Optional.of(from)));
   }
 

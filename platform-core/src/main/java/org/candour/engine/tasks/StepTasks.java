@@ -104,6 +104,9 @@ record StepTasks(
       return due.map(
           before -> LondonTime.startOf(LondonTime.lastDay(before).minusDays(IMPACT_CHECK_DAYS)));
     }
+    if (status.step().recurrence().isPresent() && due.isPresent()) {
+      return due.map(Task::startOfNotice);
+    }
     Stream<Instant> windows =
         status.due().stream()
             .filter(StepDeadline::isOpen)

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Optional;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
 
 /**
  * Something that one owner has to do in a case.
@@ -21,6 +22,8 @@ public record Task(
     String review, String step, Kind kind, TaskOwner owner, String name, Timing timing, Rank rank) {
 
   private static final Duration SOON = Duration.ofDays(7);
+
+  private static final int NOTICE_DAYS = 28;
 
   /** What a task involves, which decides the page where it is done. */
   public enum Kind {
@@ -111,6 +114,11 @@ public record Task(
                     .filter(due -> due.isAfter(now) && due.isBefore(now.plus(SOON)))
                     .orElse(Instant.MAX))
         .thenComparingInt(task -> task.rank().position());
+  }
+
+  /** Returns when a recurring duty becomes a task, given the first instant that counts as late. */
+  public static Instant startOfNotice(Instant dueBefore) {
+    return LondonTime.startOf(LondonTime.lastDay(dueBefore).minusDays(NOTICE_DAYS));
   }
 
   /** Returns the key that identifies it within its case. Queued emails store it. */

@@ -34,7 +34,8 @@ record PrerequisiteRunner(
       return;
     }
     StepStatus status = status(step);
-    if (status.state() == State.WAITS) {
+    if (status.state() == State.WAITS
+        || (status.step().isReplaced() && status.state() != State.MET)) {
       if (status.step() instanceof Step.Endorsement endorsement) {
         satisfy(new After(endorsement.of(), Set.of()), visited);
       }
@@ -61,7 +62,8 @@ record PrerequisiteRunner(
   private void satisfy(After after, Set<String> visited) {
     reach(after.step(), visited);
     State state = status(after.step()).state();
-    if (state == State.OPEN || state == State.RETURNED) {
+    if ((state == State.OPEN && status(after.step()).step().doneWith().isEmpty())
+        || state == State.RETURNED) {
       perform(status(after.step()).step(), after.outcomes());
     }
   }

@@ -18,7 +18,12 @@ record ReportGaps(ReportContent content, FamilyMember subject) {
   List<SectionGap> of(ReportTemplate.Section section, String text) {
     List<SectionGap> gaps = new ArrayList<>();
     if (content.isEmpty(section)) {
-      gaps.add(new SectionGap("Not written", !section.optional()));
+      gaps.add(
+          new SectionGap(
+              text.isBlank() || content.questions(section).isEmpty()
+                  ? "Not written"
+                  : "Check the draft and save it",
+              !section.optional()));
     } else if (!section.covers().isEmpty() && !content.isWritten(section)) {
       gaps.add(SectionGap.advice("Not written: it only repeats the record"));
     }

@@ -16,6 +16,7 @@ import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 
 /**
@@ -61,7 +62,9 @@ sealed interface DatedWork {
     }
   }
 
-  /** The caller's tasks in cases, with their recurring duties outside any case. */
+  /**
+   * The caller's tasks in cases, with their recurring duties outside any case that are nearly due.
+   */
   record Own(RequestContext request, AccessScope scope, List<DueRow> recurring)
       implements DatedWork {
 
@@ -81,6 +84,7 @@ sealed interface DatedWork {
               .filter(
                   row ->
                       scope.responsibleParty().contains(TaskOwner.codeFor(row.responsibleParty())))
+              .filter(row -> !request.now().isBefore(Task.startOfNotice(row.dueAt())))
               .toList());
     }
 

@@ -33,6 +33,9 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   /** A hash of the text that the form was opened with. */
   private static final String SHOWN = "shown";
 
+  /** Saves drafted text that the writer has read and not changed, and goes to the next gap. */
+  private static final String ACCEPT = "accept";
+
   /** Saves a section, or drafts it from the record again if there is no text. */
   @FunctionalInterface
   public interface Saver<T> {
@@ -82,7 +85,7 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   public Response submit(
       T report, FormData data, Saver<T> saver, BiFunction<T, FormData, Response> next) {
     boolean redraft = data.is("do", "redraft");
-    if (!redraft && !isEdited(data) && !data.is("do", "confirm")) {
+    if (!redraft && !isEdited(data) && !data.is("do", "confirm") && !data.is("do", ACCEPT)) {
       return next.apply(report, withSaved(report, data));
     }
     Optional<String> text = redraft ? Optional.empty() : Optional.of(data.text(TEXT));
@@ -98,7 +101,8 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
   }
 
   private Response redirect(T report, FormData data) {
-    String destination = editors.apply(report).destination(data.text("go"));
+    String destination =
+        editors.apply(report).destination(data.is("do", ACCEPT) ? "gap" : data.text("go"));
     return isEdited(data) || !data.text("do").isEmpty()
         ? PageResponses.redirectTo(destination, FlashMessage.REPORT_SAVED)
         : PageResponses.redirectTo(destination);

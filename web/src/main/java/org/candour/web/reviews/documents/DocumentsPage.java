@@ -5,6 +5,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.letters.LettersView;
+import org.candour.domain.pathway.Paper;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.PaperLine;
 import org.candour.web.cases.files.FilesPage;
@@ -38,6 +40,7 @@ public record DocumentsPage(
         packs(view, base),
         view.papers().stream()
             .filter(paper -> !(paper.paper().repeatsPack() && view.reads(paper.review())))
+            .filter(paper -> !staysEmpty(view, paper.review(), paper.paper()))
             .map(paper -> PaperLine.below(base + Urls.of("reviews", paper.review()), paper))
             .toList(),
         LettersPage.of(new LettersView(view, Addressee.all(view))),
@@ -56,5 +59,17 @@ public record DocumentsPage(
                     review.type().name(),
                     base + Urls.of("reviews", review.review(), "packs")))
         .toList();
+  }
+
+  /** Whether a paper is drawn only from duties that no one is asked to do any more. */
+  private static boolean staysEmpty(CaseView view, String review, Paper paper) {
+    return paper.drawnFrom().stream()
+        .map(id -> view.assessment().review(review).flatMap(status -> status.step(id)))
+        .allMatch(
+            source ->
+                source
+                    .filter(
+                        step -> step.step().isReplaced() && step.state() != StepStatus.State.MET)
+                    .isPresent());
   }
 }

@@ -24,6 +24,7 @@ import org.candour.web.common.sections.SectionEditor;
  * @param warning what saving does to a sign-off; empty if nothing
  * @param recommendations those in the open section that can become actions
  * @param listsActions whether the open section lists the agreed actions
+ * @param awaitsCheck whether the open section has drafted text that counts only once it is saved
  */
 public record ReportEditorPage(
     CaseHeader head,
@@ -36,6 +37,7 @@ public record ReportEditorPage(
     boolean canAnswerChallenges,
     List<String> recommendations,
     boolean listsActions,
+    boolean awaitsCheck,
     SignOffPanel signOff) {
 
   public static ReportEditorPage of(ReportView report, String id) {
@@ -54,6 +56,7 @@ public record ReportEditorPage(
         Challenge.canAnswer(view),
         section.recommendations().stream().filter(withoutActions::contains).toList(),
         section.template().shows().contains(ReportTemplate.Listing.ACTIONS),
+        section.isMissing() && !section.text().isBlank(),
         SignOffPanel.of(report));
   }
 

@@ -37,7 +37,9 @@ public record MeetingCard(
         meeting.items() == 0 ? "" : Counts.of(meeting.items(), "case") + " on the agenda",
         href,
         next.hasPack() ? href + "/packs" : "",
-        meeting.startsAt().dayOnly() || view.now().isBefore(meeting.startsAt().start()) ? href + "#attendance" : "",
+        meeting.startsAt().dayOnly() || view.now().isBefore(meeting.startsAt().start())
+            ? href + "#attendance"
+            : "",
         next.toDeclare().stream()
             .map(
                 reference ->
