@@ -7,18 +7,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.validation.KnownEntry;
 
 /** Derives the tasks of a step that each agency answers: requesting, answering and chasing. */
-record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
+record AgencyTasks(
+    CaseFile caseFile, Assessment assessment, ReviewStatus review, StepStatus status) {
 
   /** How long an agency is left to respond to a chase, in working days. */
   private static final int DAYS_AFTER_CHASE = 2;
@@ -46,9 +51,10 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
                             .toList()))
             .toList();
     List<Task> tasks = new ArrayList<>(answers.stream().filter(this::isAsked).toList());
-    Optional<ReturnProposal> proposal = firstProposal();
-    if (proposal.isPresent()) {
-      tasks.add(answerTo(proposal.get(), answers));
+    Optional<Task> awaited =
+        firstProposal().map(proposal -> answerTo(proposal, answers)).or(() -> newContact(answers));
+    if (awaited.isPresent()) {
+      tasks.add(awaited.get());
     } else if (tasks.size() < answers.size() && !review.type().isOfCase()) {
       tasks.add(
           factory.task(
@@ -69,24 +75,61 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
         .min(Comparator.comparing(ReturnProposal::sequence));
   }
 
-  /** It takes the place of a chase, because the agency is the one that is waiting. */
   private Task answerTo(ReturnProposal proposal, List<Task> answers) {
-    String agency =
-        answers.stream()
-            .map(Task::owner)
-            .filter(owner -> owner.agency().equals(Optional.of(proposal.of().agency())))
-            .map(TaskOwner::name)
-            .findFirst()
-            .orElse("an agency");
     String subject = proposal.until().isPresent() ? "more time" : "a new contact";
-    LocalDate asked = LondonTime.dayOf(proposal.entry().entry().metadata().recorded());
+    return awaitedByAgency(
+        "Answer the request from " + nameOf(proposal.of(), answers) + " for " + subject,
+        proposal.entry());
+  }
+
+  /** A contact who has declared a conflict of interest can no longer open the case. */
+  private Optional<Task> newContact(List<Task> answers) {
+    return ContactConflict.in(caseFile, assessment).stream()
+        .filter(
+            conflict ->
+                conflict.of().review().review().equals(review.review())
+                    && conflict.of().duty().id().equals(status.step().id()))
+        .findFirst()
+        .flatMap(
+            conflict ->
+                declaration(conflict)
+                    .map(
+                        declared ->
+                            awaitedByAgency(
+                                "Name another contact for " + nameOf(conflict.of(), answers),
+                                declared)));
+  }
+
+  private Optional<KnownEntry> declaration(ContactConflict conflict) {
+    return caseFile
+        .journal()
+        .activeEntries(AccessEvent.ConflictDeclared.class)
+        .filter(
+            known ->
+                known.event() instanceof AccessEvent.ConflictDeclared declared
+                    && declared.person().equals(conflict.person()))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static String nameOf(AgencyReturn owed, List<Task> answers) {
+    return answers.stream()
+        .map(Task::owner)
+        .filter(owner -> owner.agency().equals(Optional.of(owed.agency())))
+        .map(TaskOwner::name)
+        .findFirst()
+        .orElse("an agency");
+  }
+
+  /** It takes the place of a chase, because the agency is the one that is waiting. */
+  private Task awaitedByAgency(String name, KnownEntry cause) {
+    LocalDate asked = LondonTime.dayOf(cause.entry().metadata().recorded());
     Task.Due target = new Task.Due(LondonTime.endOf(caseFile.calendar().after(asked, 1)), true, "");
     return new Task(
         review.review(),
         status.step().id(),
         Task.Kind.CHASE,
         TaskOwner.BUSINESS_UNIT,
-        "Answer the request from " + agency + " for " + subject,
+        name,
         new Task.Timing(asked, Optional.empty(), Optional.of(target)),
         Task.Rank.FIRST);
   }

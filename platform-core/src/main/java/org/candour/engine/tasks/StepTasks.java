@@ -54,7 +54,7 @@ record StepTasks(
                     task.review().equals(review.review()) && task.step().equals(status.step().id()))
             .toList();
     if (status.step().owner() instanceof Owner.ByAgency) {
-      return new AgencyTasks(caseFile, review, status).all(owed);
+      return new AgencyTasks(caseFile, assessment, review, status).all(owed);
     }
     TaskFactory factory = new TaskFactory(review, status);
     Optional<ReportTemplate> report =
