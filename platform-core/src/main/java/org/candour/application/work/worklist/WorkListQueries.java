@@ -25,6 +25,7 @@ import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
@@ -240,17 +241,18 @@ public record WorkListQueries(RequestContext request) {
       ownerCodes.add(JournalWriter.UNIT);
     }
     request.data().history().versions().stream()
-        .flatMap(
-            version ->
-                Stream.concat(
-                    recurringOwners(version),
-                    version.pathways().stream()
-                        .flatMap(type -> type.steps().stream())
-                        .map(Step::owner)))
+        .flatMap(version -> Stream.concat(recurringOwners(version), stepOwners(version)))
         .distinct() // most steps share a few owners
         .filter(owner -> owner.isHeldBy(request.person(), today, seats))
         .forEach(owner -> ownerCodes.add(owner.code()));
     return ownerCodes;
+  }
+
+  /** Returns who may have to take a step: its owner, or whoever settles a disagreement over it. */
+  private static Stream<Owner> stepOwners(Framework framework) {
+    return Stream.concat(
+        framework.pathways().stream().flatMap(type -> type.steps().stream()).map(Step::owner),
+        framework.escalationPaths().values().stream().flatMap(EscalationPath::owners));
   }
 
   /** Returns the owners of recurring duties and meetings outside any review. */
