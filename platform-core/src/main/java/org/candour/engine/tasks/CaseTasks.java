@@ -31,7 +31,10 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   /** Returns every task in order of rank, including those that are queued or still ahead. */
   public List<Task> all() {
     List<PendingTask> pending = PendingTask.in(assessment);
-    List<Task> documents = new DocumentTasks(caseFile, assessment).all();
+    Leavers leavers = new Leavers(caseFile.appointments(), assessment.about());
+    List<Task> documents =
+        new DocumentTasks(caseFile, assessment)
+            .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
     Map<String, Task> byCode = new LinkedHashMap<>();
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
@@ -41,6 +44,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
           new StepTasks(caseFile, assessment, review, pending)
               .all().stream()
                   .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
+                  .flatMap(task -> leavers.reassign(task).stream())
                   .toList();
       new TaskQueue(review, progress, unitPosts(review))
           .arrange(steps)

@@ -17,6 +17,7 @@ import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 /**
@@ -102,6 +103,27 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
         "update review_case set tasks_tag = tag where partnership = ? and id = ?",
         partnership.value(),
         caseId);
+  }
+
+  @Override
+  public List<TaskOwner> namedOwners(PartnershipId partnership) {
+    return sql
+        .query(
+            "select distinct owes from open_task where partnership = ?",
+            row -> new TaskOwner(row.getString(1), ""),
+            List.of(partnership.value()))
+        .stream()
+        .filter(TaskOwner::isPerson)
+        .toList();
+  }
+
+  @Override
+  public void markOutdated(PartnershipId partnership, TaskOwner owner) {
+    sql.update(
+        "update review_case c join open_task r on r.partnership = c.partnership and r.subject = c.id"
+            + " set c.tasks_tag = null where r.partnership = ? and r.owes = ?",
+        partnership.value(),
+        owner.code());
   }
 
   @Override

@@ -1,0 +1,47 @@
+package org.candour.engine.tasks;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.time.LondonTime;
+
+/** Passes on the tasks that were given by name to a person who no longer has any role. */
+public record Leavers(Appointments appointments, Instant now) {
+
+  /** Whether the owner is a named person who has left. */
+  public boolean includes(TaskOwner owner) {
+    return owner.isPerson()
+        && appointments
+            .at(now)
+            .on(LondonTime.dayOf(now))
+            .noneMatch(held -> owner.is(held.person()));
+  }
+
+  /**
+   * Returns the task as it now stands. Nobody comments in a leaver's place, and a publication goes
+   * back to the owner of its step.
+   */
+  Optional<Task> reassign(Task task) {
+    if (!includes(task.owner())) {
+      return Optional.of(task);
+    }
+    return switch (task.kind()) {
+      case COMMENT, RELEASE -> Optional.empty();
+      case SIGN_OFF_REPORT ->
+          Optional.of(
+              forBusinessUnit(task, Task.Kind.CHANGE_REPORT, "Send the report to another signer"));
+      default -> Optional.of(forBusinessUnit(task, task.kind(), task.name()));
+    };
+  }
+
+  private static Task forBusinessUnit(Task task, Task.Kind kind, String name) {
+    return new Task(
+        task.review(),
+        task.step(),
+        kind,
+        TaskOwner.BUSINESS_UNIT,
+        name,
+        task.timing(),
+        task.rank());
+  }
+}
