@@ -15,7 +15,7 @@ public record CaseTasksResponse(
     List<OpenTaskResponse> waitingForOthers)
     implements JsonResponse {
 
-  static CaseTasksResponse of(CaseView view) {
+  public static CaseTasksResponse of(CaseView view) {
     Instant now = view.assessment().about();
     return new CaseTasksResponse(
         matching(view, shown -> shown.isToDo(now)),

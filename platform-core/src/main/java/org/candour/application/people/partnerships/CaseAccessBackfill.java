@@ -22,8 +22,6 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.tasks.Leavers;
-import org.candour.engine.tasks.TaskOwner;
 
 /** Backfills case projections from the journals, in small batches of one transaction each. */
 public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
@@ -77,10 +75,9 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
 
   /**
    * Projects the progress and recommendations of cases that an earlier release opened or changed,
-   * or in which someone who has left has a task. Returns the number of cases.
+   * and returns the number of cases.
    */
   public int backfillProgress(PartnershipId partnership) {
-    store.inTransactionWithRetry(tx -> markLeaversTasks(partnership, tx));
     int done = 0;
     String last = "";
     for (; ; ) {
@@ -93,18 +90,6 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
       done += batch.size();
       last = batch.get(batch.size() - 1).id();
     }
-  }
-
-  /** An appointment can run out without any change to a case. */
-  private int markLeaversTasks(PartnershipId partnership, Store.Tx tx) {
-    Instant now = Clocks.now(clock, partnership, tx);
-    TaskRepository tasks = tx.repository(TaskRepository.class);
-    Leavers leavers =
-        new Leavers(new PartnershipData(partnership, tx, cache, now).appointments(), now);
-    List<TaskOwner> gone =
-        tasks.namedOwners(partnership).stream().filter(leavers::includes).toList();
-    gone.forEach(owner -> tasks.markOutdated(partnership, owner));
-    return gone.size();
   }
 
   private List<CaseRow> projectProgress(PartnershipId partnership, String after, Store.Tx tx) {

@@ -1,0 +1,77 @@
+package org.candour.deploy.simulation;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
+
+/** A whole case at one moment, as nobody in it sees it. It says whose turn it is. */
+record CaseState(String reference, CaseFile file, Assessment assessment, List<Task> tasks) {
+
+  static CaseState read(World world, String reference) {
+    return world
+        .services()
+        .queries()
+        .read(
+            world.cast().manager(),
+            request -> {
+              RequestContext.OpenedCase opened = request.open(reference).orElseThrow();
+              return new CaseState(
+                  reference,
+                  opened.caseFile(),
+                  opened.assessment(),
+                  new CaseTasks(opened.caseFile(), opened.assessment()).all());
+            })
+        .orElseThrow();
+  }
+
+  Instant now() {
+    return assessment.about();
+  }
+
+  List<Task> current() {
+    return tasks.stream().filter(task -> task.isCurrent(now())).toList();
+  }
+
+  /** Returns the actions that their owner or the business unit has yet to deal with. */
+  List<ActionStatus> liveActions() {
+    return assessment.plan().actions().stream()
+        .filter(action -> action.state().isOpen() || action.state().waits())
+        .toList();
+  }
+
+  /** Returns those who act for the task's owner and can open the case. */
+  Stream<PersonId> owners(Task task, List<PersonId> people) {
+    CaseTasks all = new CaseTasks(file, assessment);
+    Function<PersonId, AccessDecision> access = Engine.accessChecker(file, assessment);
+    return people.stream().filter(person -> all.isFor(task, person) && access.apply(person).open());
+  }
+
+  Optional<StepStatus> step(Task task) {
+    return assessment.review(task.review()).flatMap(review -> review.step(task.step()));
+  }
+
+  /** Whether every review has ended and nothing is left to do. */
+  boolean isOver() {
+    return tasks.isEmpty()
+        && liveActions().isEmpty()
+        && assessment.reviews().stream().allMatch(CaseState::hasEnded);
+  }
+
+  /** A review in which no step applies has ended, although no step ended it. */
+  static boolean hasEnded(ReviewStatus review) {
+    return review.ended().isPresent() || review.steps().stream().allMatch(StepStatus::isDone);
+  }
+}

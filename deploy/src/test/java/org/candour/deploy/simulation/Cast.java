@@ -1,0 +1,202 @@
+package org.candour.deploy.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.PeopleCommand;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.deploy.admin.InitialAppointment;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.tenancy.PersonId;
+
+/** The people of a partnership: one for each post and seat, and a contact in each agency. */
+final class Cast {
+  /** How many people fill a seat that has many places. */
+  private static final int MOST_IN_A_SEAT = 6;
+
+  private final Services services;
+  private final Framework framework;
+  private final Map<PersonId, Role> roles = new LinkedHashMap<>();
+  private final PersonId manager;
+  private int appointed;
+
+  private record Role(String agency, Holding holding) {}
+
+  /** A role to fill, with the agencies that its holder may come from. */
+  private record Opening(String label, List<String> employers, Holding holding) {}
+
+  Cast(Services services, Framework framework) {
+    this.services = services;
+    this.framework = framework;
+    Post first =
+        framework.posts().values().stream().filter(Post::inBusinessUnit).findFirst().orElseThrow();
+    manager = new PersonId("manager");
+    roles.put(
+        manager, new Role(first.agency().orElse(agencies().get(0)), new HoldsPost(first.id())));
+    services
+        .provisioner()
+        .appoint(
+            framework.partnership(),
+            List.of(
+                InitialAppointment.ofPost(
+                    manager, "Manager", roles.get(manager).agency(), first.id())),
+            services.clock().today());
+    framework.posts().values().stream()
+        .filter(post -> !post.perReview())
+        .flatMap(this::openings)
+        .forEach(this::fill);
+    framework.bodies().values().stream()
+        .flatMap(constitution -> openings(constitution.body()))
+        .forEach(this::fill);
+    agencies().forEach(this::addContact);
+  }
+
+  private Stream<Opening> openings(Post post) {
+    Holding holding = new HoldsPost(post.id());
+    return post.inEvery()
+        ? agencies().stream().map(agency -> new Opening(post.id(), List.of(agency), holding))
+        : Stream.of(
+            new Opening(post.id(), post.agency().map(List::of).orElse(agencies()), holding));
+  }
+
+  private Stream<Opening> openings(Body body) {
+    List<Opening> openings = new ArrayList<>();
+    for (Seat seat : body.seats()) {
+      int places = seat.posts().isEmpty() ? Math.min(seat.places(), MOST_IN_A_SEAT) : 0;
+      for (int place = 0; place < places; place++) {
+        List<String> employers = new ArrayList<>(seat.agency().map(List::of).orElse(agencies()));
+        Collections.rotate(employers, -place);
+
+        openings.add(new Opening(seat.id(), employers, new HoldsSeat(body.id(), seat.id())));
+      }
+    }
+    return openings.stream();
+  }
+
+  PersonId addContact(String agency) {
+    return fill(new Opening(agency, List.of(agency), new WorksFor(agency)));
+  }
+
+  /** Appoints a new person, from the first of the agencies that the policy accepts. */
+  private PersonId fill(Opening opening) {
+    PersonId person = next(opening.label());
+    execute(new PersonCommand.NamePerson(person, "Person " + appointed));
+    List<Role> choices =
+        opening.employers().stream().map(agency -> new Role(agency, opening.holding())).toList();
+    roles.put(person, Attempts.firstAccepted(choices, role -> execute(appointment(person, role))));
+    return person;
+  }
+
+  private AppointmentCommand.Appoint appointment(PersonId person, Role role) {
+    Map<String, Value> declared = new HashMap<>();
+    framework.appointmentQuestions().values().stream()
+        .filter(question -> question.kind() == FieldKind.YES_NO)
+        .forEach(question -> declared.put(question.id(), new Value.YesNo(false)));
+    return new AppointmentCommand.Appoint(
+        person,
+        role.agency(),
+        role.holding(),
+        services.clock().today(),
+        Optional.empty(),
+        declared);
+  }
+
+  private PersonId next(String label) {
+    return new PersonId(label + "-" + ++appointed);
+  }
+
+  /**
+   * Gives a new person an account and no role, so that they can be appointed by their {@link
+   * #address}.
+   */
+  PersonId addOutsider() {
+    PersonId person = next("outsider");
+    execute(
+        new PersonCommand.NamePerson(person, "Person " + appointed, Optional.of(address(person))));
+    roles.put(person, new Role(Appointment.NO_AGENCY, new WorksFor(Appointment.NO_AGENCY)));
+    return person;
+  }
+
+  static String address(PersonId person) {
+    return person.value() + "@example.org";
+  }
+
+  /** Whether the person has a successor if they leave. A reviewer is replaced from the case. */
+  boolean isReplaceable(PersonId person) {
+    return !person.equals(manager) && !roles.get(person).agency().equals(Appointment.NO_AGENCY);
+  }
+
+  /** Ends a person's appointments, and appoints a successor on the next day. */
+  PersonId replace(PersonId leaver) {
+    Role role = roles.remove(leaver);
+    services
+        .casework()
+        .people()
+        .view(manager(), Optional.empty())
+        .orElseThrow()
+        .roster()
+        .held()
+        .stream()
+        .filter(held -> held.appointment().person().equals(leaver) && held.ended().isEmpty())
+        .forEach(
+            held ->
+                execute(
+                    new AppointmentCommand.EndAppointment(
+                        held.id(),
+                        Optional.of(services.clock().today()),
+                        AppointmentEvent.AppointmentEnded.Because.LEFT,
+                        Optional.empty())));
+    services.clock().advance(Duration.ofDays(1));
+    PersonId successor = fill(new Opening("successor", List.of(role.agency()), role.holding()));
+    // As the hourly maintenance job does.
+    services.casework().partnerships().refreshTasks(framework.partnership());
+    return successor;
+  }
+
+  private void execute(PeopleCommand command) {
+    Attempts.submit(options -> services.casework().people().execute(manager(), command, options));
+  }
+
+  List<String> agencies() {
+    return framework.policyAgencies().stream().map(Agency::id).toList();
+  }
+
+  /** Returns the agency's contacts, in the order in which they were appointed. */
+  List<PersonId> contacts(String agency) {
+    return everyone().stream()
+        .filter(person -> roles.get(person).holding().equals(new WorksFor(agency)))
+        .toList();
+  }
+
+  List<PersonId> everyone() {
+    return List.copyOf(roles.keySet());
+  }
+
+  TenantUser manager() {
+    return user(manager);
+  }
+
+  TenantUser user(PersonId person) {
+    return new TenantUser(framework.partnership(), person);
+  }
+}

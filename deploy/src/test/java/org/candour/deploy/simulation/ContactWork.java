@@ -1,0 +1,71 @@
+package org.candour.deploy.simulation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ContactCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.contacts.Promise;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.validation.Journal;
+
+/** Does a duty on the page for contact with the family and practitioners. */
+record ContactWork(Visit visit) {
+
+  String perform() {
+    StepItems items = visit.step().items();
+    if (items.fills(StepItems.Makes.FAMILY_CONTACT)) {
+      visit.execute(new ContactCommand.NameFamilyContact(visit.user().person()));
+      return "named";
+    }
+    if (items.isFor(StepItems.ForEach.PROMISE)) {
+      contacts(visit.view()).promises().stream()
+          .filter(Promise::isOpen)
+          .forEach(
+              promise ->
+                  visit.execute(new ContactCommand.ClosePromise(promise.id(), Answers.TEXT)));
+      return "kept";
+    }
+    StepItems.ForEach list = items.people().orElseThrow();
+    List<Contact> people = contacts(visit.view()).in(list);
+    if (people.isEmpty()) {
+      people =
+          contacts(
+                  visit.execute(
+                      list == StepItems.ForEach.PRACTITIONER
+                          ? new ContactCommand.AddPractitioner(
+                              Map.of(ContactFields.NAME, new Value.Text("Perpetua Oxlade")))
+                          : new FamilyCommand.AddRelative(
+                              Map.of(FamilyFields.NAME, new Value.Text("Marisol Zedwick")))))
+              .in(list);
+    }
+    EntryBasis basis = visit.offer(Offer.Act.DO).map(visit::basis).orElse(EntryBasis.ACT);
+    for (Contact person : people) {
+      visit.execute(
+          basis,
+          new ContactCommand.RecordContact(
+              visit.task().review(),
+              visit.task().step(),
+              person.id(),
+              ContactFields.DONE,
+              Optional.of(Answers.TEXT)));
+      if (!person.isPractitioner() && visit.dice().oneIn(5)) {
+        visit.execute(
+            new ContactCommand.MakePromise(person.id(), Answers.TEXT, visit.today().plusWeeks(2)));
+      }
+    }
+    return "contacted " + people.size();
+  }
+
+  private static Contacts contacts(CaseView view) {
+    return Contacts.of(Journal.of(view.history()));
+  }
+}

@@ -1,0 +1,29 @@
+package org.candour.deploy.simulation;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/** The source of every choice, so that a seed repeats a run. */
+record Dice(Random random) {
+
+  boolean oneIn(int times) {
+    return random.nextInt(times) == 0;
+  }
+
+  int between(int least, int most) {
+    return random.nextInt(least, most + 1);
+  }
+
+  <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  <T> List<T> shuffled(Collection<T> choices) {
+    List<T> all = new ArrayList<>(choices);
+    Collections.shuffle(all, random);
+    return all;
+  }
+}

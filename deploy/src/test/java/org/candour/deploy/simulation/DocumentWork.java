@@ -1,0 +1,136 @@
+package org.candour.deploy.simulation;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.Optional;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
+import org.candour.application.reviews.documents.DocumentView;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.documents.Comments;
+import org.candour.engine.documents.ReviewDocuments;
+
+/** Attaches a review's documents, and comments on their drafts. */
+record DocumentWork(Visit visit) {
+
+  /** Attaches each document that the step needs, and a new version of one that was sent back. */
+  void attach(String option, Optional<String> agency) {
+    for (PathwayQuestion question : visit.step().questions()) {
+      if (question.isUpload()
+          && question.rule().isPresent()
+          && question.applies(option, visit.facts())) {
+        ReviewDocument document =
+            ReviewDocument.find(visit.review().type(), question.field().id()).orElseThrow();
+        Visit now = visit.reloaded();
+        ReviewDocuments documents = ReviewDocuments.of(now.review(), now.view().history());
+        if (documents.latest(document.id(), agency).isEmpty()
+            || documents.sentBack(document).isPresent()) {
+          upload(Optional.of(document.id()), agency);
+          circulate(document);
+        }
+      }
+    }
+  }
+
+  FileView upload(Optional<String> document, Optional<String> agency) {
+    AttachmentTarget target =
+        new AttachmentTarget.InCase(
+            visit.reference(),
+            Optional.of(new ReviewStepKey(visit.task().review(), visit.task().step())),
+            agency,
+            document);
+    byte[] content =
+        (Answers.TEXT + " " + visit.dice().between(0, 999)).getBytes(StandardCharsets.UTF_8);
+    try {
+      return Attempts.result(
+          visit
+              .world()
+              .services()
+              .attachments()
+              .attach(
+                  visit.user(),
+                  target,
+                  new IncomingFile("paper.txt", new ByteArrayInputStream(content)),
+                  CommandOptions.now()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void circulate(ReviewDocument document) {
+    if (document.rules().commentsFrom().isEmpty() || !visit.dice().oneIn(3)) {
+      return;
+    }
+    DocumentView view = view(document.id());
+    if (view.canCirculate()) {
+      execute(
+          new CommentCommand.CirculateDraft(
+              view.review(),
+              document.id(),
+              view.latest().orElseThrow().version().number(),
+              document.rules().commentsFrom().subList(0, 1),
+              visit.today().plusDays(5),
+              ""));
+    }
+  }
+
+  String comment() {
+    DocumentView view = view(visit.task().step());
+    boolean nothing = visit.dice().oneIn(2);
+    Attempts.firstAccepted(
+        view.toCommentOn().stream().sorted(Comparator.reverseOrder()).toList(),
+        version ->
+            execute(
+                new CommentCommand.CommentOnDraft(
+                    view.review(),
+                    visit.task().step(),
+                    version,
+                    Optional.empty(),
+                    nothing,
+                    "",
+                    nothing ? "" : Answers.TEXT)));
+    return nothing ? "no comments" : "commented";
+  }
+
+  String answerComments() {
+    DocumentView view = view(visit.task().step());
+    view.comments().stream()
+        .filter(Comments.Comment::awaitsAnswer)
+        .forEach(
+            comment ->
+                execute(
+                    new CommentCommand.AnswerComment(
+                        view.review(),
+                        visit.task().step(),
+                        comment.entry().sequence(),
+                        visit.dice().oneIn(2),
+                        Answers.TEXT)));
+    return "answered";
+  }
+
+  private DocumentView view(String document) {
+    return visit
+        .casework()
+        .documents()
+        .view(visit.user(), visit.reference())
+        .flatMap(all -> all.find(visit.task().review(), document))
+        .orElseThrow(() -> new Attempts.Refusal("The document's page is not found."));
+  }
+
+  private void execute(CommentCommand command) {
+    Attempts.submit(
+        options ->
+            visit
+                .casework()
+                .documents()
+                .execute(visit.user(), visit.reference(), command, options));
+  }
+}

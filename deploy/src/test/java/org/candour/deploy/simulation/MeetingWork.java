@@ -1,0 +1,259 @@
+package org.candour.deploy.simulation;
+
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.NewMeetingCommand;
+import org.candour.application.common.command.PackCommand;
+import org.candour.application.common.command.ScheduleCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.minutes.MinutesService;
+import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.meetings.packs.PackDispatch;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.meetings.MeetingStatus;
+
+/** Books, prepares, holds and minutes the meeting for the visit's step. */
+record MeetingWork(Visit visit) {
+  private static final LocalTime START = LocalTime.of(10, 0);
+  private static final int FEWEST_PRESENT = 3;
+
+  String book() {
+    Owner.OfBody body = (Owner.OfBody) visit.status().takenBy(visit.facts()).orElseThrow();
+    visit.requireOffer(Offer.Act.PLAN_MEETING);
+    LocalDate day = SimulatedClock.weekday(visit.today().plusDays(visit.dice().between(2, 14)));
+    NewMeetingCommand.CallMeeting call =
+        new NewMeetingCommand.CallMeeting(
+            body.body(), new AtInstant(SimulatedClock.at(day, START)), MeetingMode.IN_ROOM);
+    AgendaCommand.ListItem item =
+        new AgendaCommand.ListItem(visit.reference(), visit.task().review(), visit.task().step());
+    Attempts.submit(options -> visit.casework().meetings().call(visit.user(), call, item, options));
+    return "for " + day;
+  }
+
+  /** Does the work that completes a duty. Empty if the person is given the duty's form instead. */
+  Optional<String> prepare(MeetingTask.Kind kind) {
+    if (kind == MeetingTask.Kind.HELD) {
+      return Optional.empty();
+    }
+    if (kind != MeetingTask.Kind.BOOKING && !visit.view().caller().canManageMeetings()) {
+      return Optional.empty();
+    }
+    if (kind == MeetingTask.Kind.MINUTES) {
+      return meeting().map(this::minute);
+    }
+    return meeting()
+        .filter(meeting -> kind == MeetingTask.Kind.PAPERS)
+        .map(this::sendPack)
+        .or(
+            () ->
+                visit
+                    .offer(Offer.Act.PLAN_MEETING)
+                    .filter(offer -> visit.view().canBookMeeting(visit.task().review(), offer))
+                    .map(offer -> book()));
+  }
+
+  private Optional<CaseView.MeetingLink> meeting() {
+    return visit.view().meetings().stream()
+        .filter(
+            meeting ->
+                meeting.review().equals(visit.task().review())
+                    && meeting.step().equals(visit.task().step()))
+        .max(
+            Comparator.comparing((CaseView.MeetingLink meeting) -> !meeting.concluded())
+                .thenComparing(meeting -> meeting.startsAt().start()));
+  }
+
+  private String sendPack(CaseView.MeetingLink meeting) {
+    PackService packs = visit.world().services().packs();
+    PackTarget.OfMeeting target = new PackTarget.OfMeeting(meeting.body(), meeting.meeting());
+    PackDispatch dispatch = packs.dispatch(visit.user(), target).orElseThrow();
+    PackCommand.SendPack send =
+        new PackCommand.SendPack(visit.answers(dispatch.openQuestions(), ""));
+    Attempts.submit(options -> packs.send(visit.user(), target, send, options));
+    return "pack sent";
+  }
+
+  private String minute(CaseView.MeetingLink meeting) {
+    MinutesService minutes = visit.casework().minutes();
+    MinutesView draft =
+        minutes
+            .view(visit.user(), meeting.body(), meeting.meeting(), Optional.empty())
+            .orElseThrow();
+    PersonId chair = new PersonId(draft.chairs().get(0).id());
+    Attempts.submit(
+        options ->
+            minutes.execute(
+                visit.user(),
+                meeting.body(),
+                meeting.meeting(),
+                new MinutesCommand.SendMinutes(Optional.of(chair)),
+                options));
+    TenantUser confirmer = visit.world().cast().user(chair);
+    if (visit.casework().home().documentApprovals(confirmer).orElseThrow().minutes().stream()
+        .noneMatch(waiting -> waiting.meeting().equals(meeting.meeting()))) {
+      throw new Attempts.Refusal("The chair is not asked to confirm the minutes.");
+    }
+    long sent =
+        minutes
+            .view(confirmer, meeting.body(), meeting.meeting(), Optional.empty())
+            .flatMap(MinutesView::sent)
+            .orElseThrow()
+            .sequence();
+    Attempts.submit(
+        options ->
+            minutes.execute(
+                confirmer,
+                meeting.body(),
+                meeting.meeting(),
+                new MinutesCommand.AnswerMinutes(sent, true, ""),
+                options));
+    return "minutes confirmed by " + chair;
+  }
+
+  /** A meeting whose day has passed is moved to today. */
+  String hold() {
+    CaseView.MeetingLink meeting =
+        meeting()
+            .filter(found -> !found.concluded())
+            .orElseThrow(() -> new Attempts.Refusal("No meeting is booked."));
+    SimulatedClock clock = visit.world().clock();
+    if (meeting.startsAt().day().isBefore(clock.today())) {
+      execute(meeting, new ScheduleCommand.MoveMeeting(new AtInstant(clock.instant())));
+    }
+    clock.advanceTo(meeting.startsAt().start());
+    MeetingStatus.ItemStanding item = takeAttendance(meeting);
+    if ((visit.offer(Offer.Act.RAISE_DISAGREEMENT).isPresent()
+            || visit.offer(Offer.Act.ESCALATE_DISAGREEMENT).isPresent())
+        && visit.plot().setback()) {
+      execute(meeting, new AgendaCommand.DisagreeOnItem(item.item(), Answers.TEXT, List.of()));
+      return "disagreement";
+    }
+    Offer offer =
+        visit
+            .offer(Offer.Act.SETTLE_DISAGREEMENT)
+            .or(() -> visit.offer(Offer.Act.ENDORSE))
+            .orElseGet(() -> visit.requireOffer(Offer.Act.DECIDE));
+    List<Vote> votes = votes(meeting, item);
+    return Attempts.firstAccepted(
+        visit.outcomes(offer),
+        option -> {
+          Map<String, Value> answers = new StepWork(visit).fillIn(offer, option);
+          Attempts.firstAccepted(
+              List.of(List.<Vote>of(), votes),
+              cast ->
+                  Attempts.submit(
+                      options ->
+                          visit
+                              .casework()
+                              .meetings()
+                              .decide(
+                                  visit.user(),
+                                  meeting.body(),
+                                  meeting.meeting(),
+                                  new AgendaCommand.DecideItem(
+                                      item.item(), option, answers, cast, Optional.empty()),
+                                  options)));
+        });
+  }
+
+  /** Everyone votes for the outcome: each person once, and no more in a seat than it has places. */
+  private List<Vote> votes(CaseView.MeetingLink meeting, MeetingStatus.ItemStanding item) {
+    Body body = visit.world().framework().body(meeting.body()).orElseThrow();
+    List<Vote> votes = new ArrayList<>();
+    for (Attendee attendee : item.sitting().present()) {
+      attendee
+          .seat()
+          .flatMap(body::seat)
+          .filter(
+              seat ->
+                  seat.votes()
+                      && votes.stream().filter(vote -> vote.seat().equals(seat.id())).count()
+                          < seat.places())
+          .filter(seat -> votes.stream().noneMatch(vote -> vote.person().equals(attendee.person())))
+          .ifPresent(seat -> votes.add(new Vote(attendee.person(), seat.id(), Ballot.AYE)));
+    }
+    return votes;
+  }
+
+  /** Members arrive until the meeting can decide, and one of them takes the chair. */
+  private MeetingStatus.ItemStanding takeAttendance(CaseView.MeetingLink meeting) {
+    MeetingView view =
+        visit
+            .casework()
+            .meetings()
+            .view(visit.user(), meeting.body(), meeting.meeting())
+            .orElseThrow();
+    MeetingStatus.ItemStanding item = view.status().item(meeting.item()).orElseThrow();
+    Optional<String> designated = item.designatedChair().map(PersonId::value);
+    List<MeetingView.Candidate> members =
+        view.maySit().stream()
+            .filter(member -> !member.seats().isEmpty())
+            .sorted(
+                Comparator.comparing(
+                        (MeetingView.Candidate member) ->
+                            !designated.equals(Optional.of(member.person())))
+                    .thenComparing(MeetingView.Candidate::person))
+            .toList();
+    for (MeetingView.Candidate member : members) {
+      PersonId person = new PersonId(member.person());
+      if (item.quorum().allows()
+          && !item.mayChair().isEmpty()
+          && item.sitting().present().size() >= FEWEST_PRESENT) {
+        break;
+      }
+      if (visit
+          .casework()
+          .access()
+          .hasAccess(visit.world().cast().user(person), visit.reference())) {
+        if (!view.undeclaredCases(person).isEmpty()) {
+          visit.world().openCase(visit.world().cast().user(person), visit.reference());
+        }
+        item =
+            execute(
+                    meeting,
+                    new AttendanceCommand.Arrive(
+                        person, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty()))
+                .status()
+                .item(meeting.item())
+                .orElseThrow();
+      }
+    }
+    if (item.sitting().chair().isEmpty() && !item.mayChair().isEmpty()) {
+      execute(meeting, new AttendanceCommand.TakeChair(item.mayChair().get(0)));
+    }
+    return item;
+  }
+
+  private MeetingView execute(CaseView.MeetingLink meeting, MeetingCommand command) {
+    return Attempts.submit(
+        options ->
+            visit
+                .casework()
+                .meetings()
+                .execute(visit.user(), meeting.body(), meeting.meeting(), command, options));
+  }
+}

@@ -1,0 +1,91 @@
+package org.candour.deploy.simulation;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.Offer;
+
+/** How one case tends to go: whether it leads to a full review, and how often it meets trouble. */
+final class Plot {
+  /** Which outcomes people prefer. */
+  enum Depth {
+    /** Those that lead to the least work. */
+    SHALLOW,
+    ANY,
+    /** Those that lead to the most. */
+    DEEP
+  }
+
+  private final Dice dice;
+  private final Depth depth;
+  private int setbacksLeft = 3;
+
+  Plot(Dice dice, Depth depth) {
+    this.dice = dice;
+    this.depth = depth;
+  }
+
+  /** Decides whether work is sent back or disputed now. A case has few setbacks, so it can end. */
+  boolean setback() {
+    boolean now = setbacksLeft > 0 && dice.oneIn(4);
+    if (now) {
+      setbacksLeft--;
+    }
+    return now;
+  }
+
+  /** Returns a step's outcomes in order of preference, or one blank if it has none. */
+  List<String> outcomes(ReviewType type, Step step, List<Offer.Choice> choices) {
+    if (choices.isEmpty()) {
+      return List.of("");
+    }
+    List<String> ids = choices.stream().map(Offer.Choice::id).toList();
+    boolean back = ids.stream().anyMatch(id -> goesBack(step, id)) && setback();
+    Comparator<String> order = Comparator.comparing(id -> goesBack(step, id) != back);
+    List<String> outcomes =
+        depth == Depth.DEEP && step instanceof Step.Obligation
+            ? new ArrayList<>(ids)
+            : dice.shuffled(ids);
+    outcomes.sort(
+        switch (depth) {
+          case SHALLOW -> order.thenComparingLong(id -> work(type, step, id));
+          case ANY -> order;
+          case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
+        });
+    return outcomes;
+  }
+
+  private static boolean goesBack(Step step, String outcome) {
+    return !step.effect(outcome).reopens().isEmpty()
+        || (step instanceof Step.Endorsement endorsement
+            && endorsement
+                .outcome(outcome)
+                .filter(
+                    found ->
+                        found.effect() == EndorsementOutcome.Effect.RETURNS
+                            || found.instead().isPresent())
+                .isPresent());
+  }
+
+  /** Counts the steps that follow from this outcome in particular. */
+  private static long work(ReviewType type, Step step, String outcome) {
+    if (step.effect(outcome).closes()) {
+      return -1;
+    }
+    return type.steps().stream()
+        .filter(
+            later ->
+                later
+                    .guard()
+                    .prerequisites()
+                    .anyMatch(
+                        after ->
+                            after.step().equals(step.id()) && after.outcomes().contains(outcome)))
+        .flatMap(later -> type.from(later.id()).stream())
+        .distinct()
+        .count();
+  }
+}

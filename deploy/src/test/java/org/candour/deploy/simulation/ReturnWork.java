@@ -1,0 +1,220 @@
+package org.candour.deploy.simulation;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.candour.application.cases.returns.Respondents;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReturnProposal;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Journal;
+
+/** Requests, sends and chases what agencies owe. */
+record ReturnWork(Visit visit) {
+  /** How long after its due date a return is given up on. */
+  private static final int DAYS_OF_CHASING = 4;
+
+  String request() {
+    Step.Obligation duty = (Step.Obligation) visit.step();
+    StepStatus returns = visit.review().step(duty.requests().orElse(duty.id())).orElseThrow();
+    Set<String> agencies = new TreeSet<>();
+    if (returns.step().owner() instanceof Owner.EachInvolvedAgency
+        && returns.agencies().isEmpty()) {
+      agencies.addAll(visit.dice().shuffled(visit.world().cast().agencies()).subList(0, 2));
+    }
+    Map<String, PersonId> contacts = new TreeMap<>();
+    agencies.stream()
+        .filter(agency -> visit.dice().oneIn(2))
+        .forEach(agency -> contacts.put(agency, visit.world().cast().contacts(agency).get(0)));
+    Map<String, Value> answers = Map.of();
+    if (duty.requests().isPresent()) {
+      new DocumentWork(visit).attach("", Optional.empty());
+      answers = visit.answers(duty.questions(), "");
+    }
+    Optional<LocalDate> due =
+        Optional.of(visit.today().plusDays(10))
+            .filter(
+                day ->
+                    returns.step().limits().stream()
+                        .allMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase));
+    execute(
+        new ReturnRequestCommand.RequestReturns(
+            visit.task().review(),
+            returns.step().id(),
+            agencies,
+            List.of(),
+            contacts,
+            Map.of(),
+            Optional.empty(),
+            due,
+            Map.of(),
+            answers,
+            false));
+    return "from " + agencies;
+  }
+
+  /** Deals with whatever the Returns tab shows for the step. */
+  String chase() {
+    String review = visit.task().review();
+    String step = visit.task().step();
+    Optional<ReturnProposal> proposal =
+        ReturnProposal.pendingIn(visit.view().assessment(), visit.view().history()).stream()
+            .filter(
+                found ->
+                    found.of().review().review().equals(review)
+                        && found.of().duty().id().equals(step))
+            .findFirst();
+    if (proposal.isPresent()) {
+      boolean agree = visit.dice().oneIn(2);
+      change(
+          new ReturnChangeCommand.AnswerReturnProposal(
+              review,
+              step,
+              proposal.get().of().agency(),
+              proposal.get().sequence(),
+              agree,
+              Optional.empty(),
+              Answers.TEXT,
+              false));
+      return agree ? "agreed" : "declined";
+    }
+    Map<String, Respondents> respondents =
+        visit.casework().returnRequests().respondents(visit.user(), visit.reference());
+    for (String agency : visit.status().awaited()) {
+      boolean hasLeft =
+          AccessRecord.of(Journal.of(visit.view().history()))
+              .representativesOf(agency)
+              .contact()
+              .filter(contact -> !visit.world().cast().everyone().contains(contact))
+              .isPresent();
+      if (hasLeft || !respondents.getOrDefault(agency, Respondents.NONE).conflicted().isEmpty()) {
+        change(
+            new ReturnChangeCommand.ChangeReturnContact(
+                review,
+                step,
+                agency,
+                Optional.of(visit.world().cast().addContact(agency)),
+                Optional.empty(),
+                false));
+        return "new contact for " + agency;
+      }
+    }
+    Set<String> awaited = new TreeSet<>(visit.status().awaited());
+    for (AgencyReturn owed : AgencyReturn.of(visit.review(), visit.status())) {
+      if (visit.review().type().asksForReturn(visit.step())
+          && owed.status().isOwed()
+          && owed.dueDate()
+              .filter(due -> due.plusDays(DAYS_OF_CHASING).isBefore(visit.today()))
+              .isPresent()) {
+        change(new ReturnChangeCommand.CloseReturn(review, step, owed.agency(), Answers.TEXT));
+        awaited.remove(owed.agency());
+      }
+    }
+    if (awaited.isEmpty()) {
+      return "closed as not received";
+    }
+    execute(new ReturnRequestCommand.ChaseReturns(review, step, awaited, Map.of(), false));
+    return "reminded " + awaited;
+  }
+
+  String send() {
+    String agency = visit.task().owner().agency().orElseThrow();
+    Offer offer = visit.requireOffer(Offer.Act.DO);
+    return Attempts.firstAccepted(visit.outcomes(offer), option -> send(agency, offer, option));
+  }
+
+  private void send(String agency, Offer offer, String option) {
+    String review = visit.task().review();
+    Optional<String> answer = Optional.of(option).filter(id -> !id.isEmpty());
+    new DocumentWork(visit).attach(option, Optional.of(agency));
+    Map<String, Value> answers = visit.answers(offer.questions(), option);
+    if (visit.review().type().isOfCase()) {
+      visit.execute(
+          new ProgressCommand.DoStep(review, offer.step(), Optional.of(agency), answer, answers));
+      return;
+    }
+    ReturnLocator locator = new ReturnLocator(visit.reference(), review, offer.step(), agency);
+    ReturnView form =
+        visit
+            .casework()
+            .returns()
+            .view(visit.user(), locator)
+            .orElseThrow(() -> new Attempts.Refusal("The return's page is not found."));
+    form.questions().stream()
+        .filter(
+            question ->
+                question.field().kind() == FieldKind.NARRATIVE
+                    && question.applies(option, visit.facts()))
+        .forEach(
+            question -> answers.putIfAbsent(question.field().id(), new Value.Text(Answers.TEXT)));
+    if (!form.duty().agreedFirst()) {
+      execute(
+          visit.user(),
+          new ReturnCommand.SendReturn(review, offer.step(), agency, answer, answers, form.seen()));
+      return;
+    }
+    execute(
+        visit.user(),
+        new ReturnCommand.SaveReturn(review, offer.step(), agency, answers, form.seen()));
+    Map<String, Integer> seen =
+        visit.casework().returns().view(visit.user(), locator).orElseThrow().seen();
+    PersonId manager =
+        form.colleagues().stream()
+            .findFirst()
+            .map(ReturnView.Colleague::person)
+            .orElseGet(() -> visit.world().cast().addContact(agency));
+    execute(
+        visit.user(),
+        new ReturnCommand.AskForWord(review, offer.step(), agency, manager, answer, seen));
+    TenantUser approver = visit.world().cast().user(manager);
+    if (visit.casework().home().documentApprovals(approver).orElseThrow().returns().isEmpty()) {
+      throw new Attempts.Refusal("The manager is not asked to approve the return.");
+    }
+    visit.world().openCase(approver, visit.reference());
+    execute(
+        approver,
+        new ReturnCommand.SendReturn(review, offer.step(), agency, answer, Map.of(), seen));
+  }
+
+  private void execute(TenantUser user, ReturnCommand command) {
+    Attempts.submit(
+        options -> visit.casework().returns().execute(user, visit.reference(), command, options));
+  }
+
+  private void execute(ReturnRequestCommand command) {
+    Attempts.submit(
+        options ->
+            visit
+                .casework()
+                .returnRequests()
+                .execute(visit.user(), visit.reference(), command, options));
+  }
+
+  private void change(ReturnChangeCommand command) {
+    Attempts.submit(
+        options ->
+            visit
+                .casework()
+                .returnChanges()
+                .execute(visit.user(), visit.reference(), command, options));
+  }
+}

@@ -1,0 +1,42 @@
+package org.candour.deploy.simulation;
+
+import java.time.LocalDate;
+import org.candour.application.Casework;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.Store;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackWorkTrigger;
+import org.candour.application.reviews.publication.PublicationService;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.proof.ByteString;
+
+/** The application's services on one database, with a simulated clock. */
+record Services(
+    SimulatedClock clock,
+    Casework casework,
+    QueryRunner queries,
+    AttachmentService attachments,
+    PackService packs,
+    PublicationService publications,
+    PartnershipProvisioner provisioner) {
+
+  static Services on(Store store, LocalDate start) {
+    SimulatedClock clock = new SimulatedClock(start);
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    return new Services(
+        clock,
+        new Casework(store, cache, clock, storage),
+        new QueryRunner(store, cache, clock),
+        new AttachmentService(store, cache, clock, storage),
+        new PackService(store, cache, clock, storage, new PackWorkTrigger()),
+        new PublicationService(store, cache, clock, storage),
+        new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock));
+  }
+}

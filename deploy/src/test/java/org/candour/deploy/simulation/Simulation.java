@@ -1,0 +1,221 @@
+package org.candour.deploy.simulation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.tasks.Task;
+
+/** Plays cases side by side in one partnership, one act at a time. */
+final class Simulation {
+  private static final int ACTS_PER_MISHAP = 6;
+  private static final int MOST_MISHAPS = 8;
+  private static final int MOST_ACTS = 400;
+
+  /** How long before its due date people repeat a duty that recurs. */
+  private static final Duration NOTICE = Duration.ofDays(3);
+
+  private final World world;
+  private final Observer observer;
+  private final List<LiveCase> live = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
+  private final List<AssertionError> faults = new ArrayList<>();
+
+  /** A case that has not ended. */
+  private static final class LiveCase {
+    final String reference;
+    final Plot plot;
+
+    /** Whether each return is one that never comes, by task code. */
+    final Map<String, Boolean> ignored = new HashMap<>();
+
+    /** When people will next turn to a task that stayed after they did it, by task code. */
+    final Map<String, Instant> putOff = new HashMap<>();
+
+    Instant idleUntil = Instant.MIN;
+    int acts;
+    int mishaps;
+
+    LiveCase(String reference, Plot plot) {
+      this.reference = reference;
+      this.plot = plot;
+    }
+  }
+
+  Simulation(World world, Observer observer) {
+    this.world = world;
+    this.observer = observer;
+  }
+
+  /** Returns the acts so far, one to a line. */
+  List<String> log() {
+    return List.copyOf(log);
+  }
+
+  void refer(ReviewType type, Plot.Depth depth) {
+    Map<String, Value> facts = world.answers().facts(world.framework(), type);
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            type.id(),
+            world.dice().pick(world.cast().agencies()),
+            facts,
+            world.answers().to(type.referral().questions(), "", new Facts(facts)));
+    String reference =
+        Attempts.submit(
+                options ->
+                    world.casework().cases().refer(world.cast().manager(), referral, options))
+            .reference();
+    LiveCase referred = new LiveCase(reference, new Plot(world.dice(), depth));
+    live.add(referred);
+    note(referred, "Referred for " + type.id());
+  }
+
+  /** Plays until every case is over. */
+  void finish() {
+    while (!live.isEmpty()) {
+      Instant now = world.clock().instant();
+      List<LiveCase> busy = live.stream().filter(each -> !each.idleUntil.isAfter(now)).toList();
+      if (busy.isEmpty()) {
+        world
+            .clock()
+            .advanceTo(Collections.min(live.stream().map(each -> each.idleUntil).toList()));
+      } else {
+        world.clock().advance(Duration.ofMinutes(world.dice().between(5, 90)));
+        playOrAbandon(world.dice().pick(busy));
+      }
+    }
+  }
+
+  /** A case that meets a fault is abandoned, so that one run shows the faults of the others too. */
+  private void playOrAbandon(LiveCase played) {
+    try {
+      play(played);
+    } catch (RuntimeException | AssertionError fault) {
+      live.remove(played);
+      note(played, "FAULT " + fault);
+      List<String> acts = log.stream().filter(line -> line.contains(played.reference)).toList();
+      faults.add(new AssertionError(String.join("\n", acts), fault));
+    }
+  }
+
+  /** Returns the faults so far, each with the acts of its case. */
+  List<AssertionError> faults() {
+    return List.copyOf(faults);
+  }
+
+  private void play(LiveCase played) {
+    CaseState state = CaseState.read(world, played.reference);
+    observer.changed(state);
+    if (state.isOver()) {
+      note(played, "Over");
+      live.remove(played);
+      return;
+    }
+    if (++played.acts > MOST_ACTS) {
+      throw new AssertionError(played.reference + " has not ended after " + MOST_ACTS + " acts.");
+    }
+    if (played.mishaps < MOST_MISHAPS && world.dice().oneIn(ACTS_PER_MISHAP)) {
+      new Mishaps(world, state)
+          .strike()
+          .ifPresent(
+              what -> {
+                played.mishaps++;
+                note(played, what);
+              });
+      return;
+    }
+    List<Runnable> choices = new ArrayList<>();
+    for (Task task : state.current()) {
+      if (!isIgnored(played, task)
+          && !played.putOff.getOrDefault(task.code(), Instant.MIN).isAfter(state.now())) {
+        state
+            .owners(task, world.dice().shuffled(world.cast().everyone()))
+            .findFirst()
+            .ifPresent(owner -> choices.add(() -> perform(played, state, task, owner)));
+      }
+    }
+    state.liveActions().forEach(action -> choices.add(() -> advance(played, action)));
+    if (choices.isEmpty()) {
+      played.idleUntil = nextChange(played, state);
+    } else {
+      world.dice().pick(choices).run();
+    }
+  }
+
+  private boolean isIgnored(LiveCase played, Task task) {
+    return task.kind() == Task.Kind.RETURN
+        && task.dueBefore().isPresent()
+        && !task.isTarget()
+        && !task.review().equals(ReviewType.OF_CASE)
+        && played.ignored.computeIfAbsent(task.code(), code -> world.dice().oneIn(5));
+  }
+
+  private static Instant nextChange(LiveCase played, CaseState state) {
+    return state.tasks().stream()
+        .flatMap(
+            task ->
+                Stream.concat(
+                    task.timing().from().stream(),
+                    Stream.ofNullable(played.putOff.get(task.code()))))
+        .filter(state.now()::isBefore)
+        .min(Comparator.naturalOrder())
+        .orElseThrow(
+            () ->
+                new AssertionError(
+                    state.reference() + " cannot go on. Its tasks: " + state.tasks()));
+  }
+
+  private void perform(LiveCase played, CaseState before, Task task, PersonId owner) {
+    note(played, owner + ": " + TaskList.line(task));
+    TenantUser user = world.cast().user(owner);
+    TaskList list = TaskList.read(world, user, played.reference);
+    CaseView view = world.openCase(user, played.reference);
+    observer.opened(list, view);
+    if (!list.offers(task)) {
+      throw new AssertionError("The task is not on its owner's list: " + list);
+    }
+    result(TaskPages.perform(new Visit(world, played.plot, user, view, task)));
+    CaseState after = CaseState.read(world, played.reference);
+    observer.performed(task, before, after);
+    after.current().stream()
+        .filter(left -> left.code().equals(task.code()) && left.name().equals(task.name()))
+        .flatMap(left -> left.dueBefore().stream())
+        .forEach(due -> played.putOff.put(task.code(), due.minus(NOTICE)));
+  }
+
+  private void advance(LiveCase played, ActionStatus action) {
+    List<PersonId> staff = world.cast().everyone();
+    PersonId owner =
+        action
+            .person()
+            .filter(staff::contains)
+            .orElseGet(() -> world.cast().contacts(action.agency()).get(0));
+    TenantUser user = action.state().waits() ? world.cast().manager() : world.cast().user(owner);
+    note(played, user.person() + ": " + action.action());
+    if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
+      throw new AssertionError("The action is not on its owner's list.");
+    }
+    result(ActionWork.advance(world, played.plot, user, played.reference, action));
+  }
+
+  private void note(LiveCase played, String what) {
+    log.add(world.clock().today() + " " + played.reference + " " + what);
+  }
+
+  private void result(String what) {
+    log.set(log.size() - 1, log.get(log.size() - 1) + (what.isEmpty() ? "" : " -> " + what));
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.deploy.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.work.worklist.ListService;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.tasks.Task;
+
+/** A person's tasks in one case, as the list behind Home's "All tasks" gives them. */
+record TaskList(List<String> tasks, List<String> actions) {
+
+  static TaskList read(World world, TenantUser user, String reference) {
+    ListService lists = world.casework().lists();
+    ListRows.WorkFilter own = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+    ListRows.Page<ListRows.WorkRow> first = lists.work(user, own, 1).due();
+    List<ListRows.WorkRow> dated = new ArrayList<>(first.rows());
+    for (int page = 2; page <= first.pages(); page++) {
+      dated.addAll(lists.work(user, own, page).due().rows());
+    }
+    return of(dated, lists.undatedTasks(user, true), reference);
+  }
+
+  static TaskList of(
+      List<ListRows.WorkRow> dated, List<ListRows.OpenTask> undated, String reference) {
+    List<String> tasks = new ArrayList<>();
+    List<String> actions = new ArrayList<>();
+    for (ListRows.WorkRow row : dated) {
+      if (row.reference().equals(reference)) {
+        ListRows.Task task = row.task().orElseThrow();
+        if (task.kind() == ListRows.Task.Kind.ACTION) {
+          actions.add(task.step());
+        } else {
+          tasks.add(line(task.review().orElse(ReviewType.OF_CASE), task.step(), row.stepName()));
+        }
+      }
+    }
+    undated.stream()
+        .filter(row -> row.reference().equals(reference))
+        .forEach(row -> tasks.add(line(row.task())));
+    return new TaskList(tasks, actions);
+  }
+
+  static String line(Task task) {
+    return line(task.review(), task.step(), task.name());
+  }
+
+  static String line(String review, String step, String name) {
+    return name + " [" + review + "/" + step + "]";
+  }
+
+  boolean offers(Task task) {
+    return tasks.contains(line(task));
+  }
+}
