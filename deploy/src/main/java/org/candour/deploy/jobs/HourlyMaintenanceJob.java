@@ -92,6 +92,7 @@ public class HourlyMaintenanceJob implements Job {
       formDrafts.purgeExpired(partnership);
       mailService.purge(partnership, sentRetention);
       partnershipService.backfillCaseProjections(partnership);
+      partnershipService.refreshTasks(partnership);
       return activity.nextDay(now);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Hourly maintenance failed for " + partnership);

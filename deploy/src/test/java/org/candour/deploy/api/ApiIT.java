@@ -266,6 +266,16 @@ class ApiIT {
   }
 
   @Test
+  void a_new_case_lists_the_readers_tasks_apart_from_those_of_others() {
+    String reference = refer();
+    JsonNode tasks = team.get(MK + "/cases/" + reference + "/tasks").expectStatus(200).body();
+    assertEquals(reference, tasks.path("yours").path(0).path("reference").asText());
+    tasks
+        .path("waitingForOthers")
+        .forEach(task -> assertTrue(!task.path("owes").asText().equals("business unit")));
+  }
+
+  @Test
   void a_duty_of_the_case_itself_is_owed_and_done_without_a_review() {
     String reference = refer();
     JsonNode itself = team.get(MK + "/cases/" + reference, "CaseFile").body().path("itself");

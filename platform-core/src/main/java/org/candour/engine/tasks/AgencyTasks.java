@@ -16,9 +16,11 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the tasks of a step that each agency answers: requesting, answering and chasing. */
@@ -27,6 +29,8 @@ record AgencyTasks(
 
   /** How long an agency is left to respond to a chase, in working days. */
   private static final int DAYS_AFTER_CHASE = 2;
+
+  private static final String NEW_CONTACT = "Name another contact for ";
 
   List<Task> all(List<PendingTask> owed) {
     TaskFactory factory = new TaskFactory(review, status);
@@ -52,7 +56,10 @@ record AgencyTasks(
             .toList();
     List<Task> tasks = new ArrayList<>(answers.stream().filter(this::isAsked).toList());
     Optional<Task> awaited =
-        firstProposal().map(proposal -> answerTo(proposal, answers)).or(() -> newContact(answers));
+        firstProposal()
+            .map(proposal -> answerTo(proposal, answers))
+            .or(() -> replaceConflictedContact(answers))
+            .or(() -> replaceLeaver(answers));
     if (awaited.isPresent()) {
       tasks.add(awaited.get());
     } else if (tasks.size() < answers.size() && !review.type().isOfCase()) {
@@ -79,11 +86,11 @@ record AgencyTasks(
     String subject = proposal.until().isPresent() ? "more time" : "a new contact";
     return awaitedByAgency(
         "Answer the request from " + nameOf(proposal.of(), answers) + " for " + subject,
-        proposal.entry());
+        dayOf(proposal.entry()));
   }
 
   /** A contact who has declared a conflict of interest can no longer open the case. */
-  private Optional<Task> newContact(List<Task> answers) {
+  private Optional<Task> replaceConflictedContact(List<Task> answers) {
     return ContactConflict.in(caseFile, assessment).stream()
         .filter(
             conflict ->
@@ -96,8 +103,43 @@ record AgencyTasks(
                     .map(
                         declared ->
                             awaitedByAgency(
-                                "Name another contact for " + nameOf(conflict.of(), answers),
-                                declared)));
+                                NEW_CONTACT + nameOf(conflict.of(), answers), dayOf(declared))));
+  }
+
+  /** Nobody stands in for a named contact, so their agency cannot answer once they have left it. */
+  private Optional<Task> replaceLeaver(List<Task> answers) {
+    return answers.stream()
+        .filter(this::isAsked)
+        .map(Task::owner)
+        .flatMap(
+            owner ->
+                owner
+                    .agency()
+                    .flatMap(this::lastDayOfContact)
+                    .map(day -> awaitedByAgency(NEW_CONTACT + owner.name(), day))
+                    .stream())
+        .findFirst();
+  }
+
+  /** Empty while the contact is with the agency, or has yet to accept an invitation. */
+  private Optional<LocalDate> lastDayOfContact(String agency) {
+    return AccessRecord.of(caseFile.journal())
+        .representativesOf(agency)
+        .contact()
+        .filter(
+            person ->
+                !Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments())
+                    .represents(person, agency))
+        .flatMap(
+            person ->
+                caseFile.appointments().all().stream()
+                    .filter(held -> held.person().equals(person) && held.agency().equals(agency))
+                    .flatMap(held -> held.until().stream())
+                    .max(Comparator.naturalOrder()));
+  }
+
+  private static LocalDate dayOf(KnownEntry known) {
+    return LondonTime.dayOf(known.entry().metadata().recorded());
   }
 
   private Optional<KnownEntry> declaration(ContactConflict conflict) {
@@ -121,8 +163,7 @@ record AgencyTasks(
   }
 
   /** It takes the place of a chase, because the agency is the one that is waiting. */
-  private Task awaitedByAgency(String name, KnownEntry cause) {
-    LocalDate asked = LondonTime.dayOf(cause.entry().metadata().recorded());
+  private Task awaitedByAgency(String name, LocalDate asked) {
     Task.Due target = new Task.Due(LondonTime.endOf(caseFile.calendar().after(asked, 1)), true, "");
     return new Task(
         review.review(),

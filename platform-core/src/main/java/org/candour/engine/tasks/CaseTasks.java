@@ -40,15 +40,19 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {
       ReviewProgress progress = ReviewProgress.of(review, assessment.about());
+      StepTasks stepTasks = new StepTasks(caseFile, assessment, review, pending);
       List<Task> steps =
-          new StepTasks(caseFile, assessment, review, pending)
-              .all().stream()
-                  .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
-                  .flatMap(task -> leavers.reassign(task).stream())
-                  .toList();
+          stepTasks.all().stream()
+              .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
+              .flatMap(task -> leavers.reassign(task).stream())
+              .toList();
       new TaskQueue(review, progress, unitPosts(review))
           .arrange(steps)
           .forEach(task -> byCode.putIfAbsent(task.code(), task));
+      if (!review.type().isOfCase()
+          && byCode.values().stream().noneMatch(task -> task.review().equals(review.review()))) {
+        stepTasks.missingDetails().ifPresent(task -> byCode.put(task.code(), task));
+      }
     }
     List<Task> ranked = new ArrayList<>();
     for (Task task : byCode.values()) {

@@ -6,10 +6,10 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.time.LondonTime;
 
 /** Passes on the tasks that were given by name to a person who no longer has any role. */
-public record Leavers(Appointments appointments, Instant now) {
+record Leavers(Appointments appointments, Instant now) {
 
   /** Whether the owner is a named person who has left. */
-  public boolean includes(TaskOwner owner) {
+  private boolean includes(TaskOwner owner) {
     return owner.isPerson()
         && appointments
             .at(now)

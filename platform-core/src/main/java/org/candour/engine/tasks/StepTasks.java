@@ -6,6 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -44,6 +48,30 @@ record StepTasks(
       }
     }
     return tasks;
+  }
+
+  /** Returns the task that frees a review in which a step waits for a fact that is not known. */
+  Optional<Task> missingDetails() {
+    return review.steps().stream()
+        .filter(
+            status ->
+                status.state() == StepStatus.State.WAITS
+                    && status.step().guard().onlyWhen().filter(this::needsFact).isPresent())
+        .findFirst()
+        .map(
+            status ->
+                new TaskFactory(review, status)
+                    .task(
+                        Task.Kind.CONFIRM_DETAILS,
+                        TaskOwner.BUSINESS_UNIT,
+                        "Confirm whether this applies: " + status.step().name()));
+  }
+
+  private boolean needsFact(Criterion condition) {
+    Facts facts = assessment.facts();
+    return condition.evaluate(facts).answer() == Answer.NOT_KNOWN
+        && !condition.readsErased(facts)
+        && condition.factIds().anyMatch(id -> facts.of(id).open() instanceof Value.NotKnown);
   }
 
   private List<Task> of(StepStatus status) {

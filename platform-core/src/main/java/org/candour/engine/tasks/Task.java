@@ -39,6 +39,8 @@ public record Task(
     /** An endorsement, or a decision by one person. */
     APPROVE,
     PREPARE_REPORT,
+    /** Supplying the case details that say whether a step applies. */
+    CONFIRM_DETAILS,
     /** Checking an entry that broke a rule, or that a correction has undermined. */
     RECHECK,
     SIGN_OFF_REPORT,

@@ -17,7 +17,6 @@ import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.Task;
-import org.candour.engine.tasks.TaskOwner;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 /**
@@ -106,24 +105,11 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
-  public List<TaskOwner> namedOwners(PartnershipId partnership) {
-    return sql
-        .query(
-            "select distinct owes from open_task where partnership = ?",
-            row -> new TaskOwner(row.getString(1), ""),
-            List.of(partnership.value()))
-        .stream()
-        .filter(TaskOwner::isPerson)
-        .toList();
-  }
-
-  @Override
-  public void markOutdated(PartnershipId partnership, TaskOwner owner) {
-    sql.update(
-        "update review_case c join open_task r on r.partnership = c.partnership and r.subject = c.id"
-            + " set c.tasks_tag = null where r.partnership = ? and r.owes = ?",
-        partnership.value(),
-        owner.code());
+  public List<String> dependingOnPeople(PartnershipId partnership) {
+    return sql.query(
+        "select distinct subject from open_task where partnership = ?"
+            + " and (owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%') order by subject",
+        row -> row.getString(1), List.of(partnership.value()));
   }
 
   @Override

@@ -11,8 +11,10 @@ import java.util.Set;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
@@ -49,7 +51,16 @@ class CaseTasksTest {
           chair: not set
           quorum: not set
           decides by: not set
+      facts:
+        disputed: { name: The notice is disputed, takes: yes or no, personal: no }
       reviews:
+        notice:
+          name: Notice
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01, facts: [disputed] }
+          steps:
+            dispute: { duty: Dispute answered, task: Answer the dispute, when: { fact: disputed }, who: manager, rule: NS-G-01 }
         appraisal:
           name: Appraisal
           concept: rapid review
@@ -93,10 +104,10 @@ class CaseTasksTest {
             publish: { duty: Published, task: Publish, stage: Publication, phase: "Review, publication", after: [commission], who: manager, rule: NS-G-01 }
       """;
 
-  private final CaseDriver c = referred();
+  private CaseDriver c = referred("appraisal");
 
   /** Referred on Monday 2 March 2026. */
-  private static CaseDriver referred() {
+  private static CaseDriver referred(String type) {
     FrameworkReadResult result =
         new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
     assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
@@ -104,7 +115,7 @@ class CaseTasksTest {
         .post("manager", "director")
         .seat("member", "force", "panel", "police")
         .by("manager")
-        .refers("appraisal", "council", Map.of(), Map.of());
+        .refers(type, "council", Map.of(), Map.of());
   }
 
   private List<Task> tasks(String person) {
@@ -226,6 +237,16 @@ class CaseTasksTest {
 
     assertThat(names("manager")).containsExactly("Commission a reviewer");
     assertThat(names("member")).containsExactly("Send your return", "Tell your inspectorate");
+  }
+
+  @Test
+  void a_review_that_waits_only_for_a_fact_asks_the_business_unit_for_it() {
+    c = referred("notice");
+    assertThat(names("manager")).containsExactly("Confirm whether this applies: Dispute answered");
+
+    c.does(new ReviewEvent.FactsRecorded(Map.of("disputed", new Value.YesNo(true))));
+
+    assertThat(names("manager")).containsExactly("Answer the dispute");
   }
 
   @Test

@@ -18,6 +18,7 @@ public record TaskLinks(CaseView view) {
     String base = CaseHeader.url(view.caller(), view.reference());
     return switch (task.kind()) {
       case RECHECK -> base + "/steps#again";
+      case CONFIRM_DETAILS -> base + "/facts";
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION ->
           ReviewUrls.report(base, task.review());
       case RELEASE -> base + "/publication";

@@ -22,6 +22,8 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.tasks.CaseTasks;
 
 /** Backfills case projections from the journals, in small batches of one transaction each. */
 public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
@@ -106,6 +108,38 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
         tx.repository(TaskRepository.class).markCurrent(partnership, rows.get(i).id());
         LearningProjector.backfill(
             tx, partnership, rows.get(i).id(), cases.get(i).caseFile().journal(), assessment);
+      }
+    }
+    return rows;
+  }
+
+  /**
+   * Projects again the tasks that depend on who is appointed. People join and leave without any
+   * change to a case.
+   */
+  public void refreshTasks(PartnershipId partnership) {
+    List<String> ids =
+        store.inTransactionWithRetry(
+            tx -> tx.repository(TaskRepository.class).dependingOnPeople(partnership));
+    for (int first = 0; first < ids.size(); first += BATCH_SIZE) {
+      List<String> batch = ids.subList(first, Math.min(ids.size(), first + BATCH_SIZE));
+      store.inTransactionWithRetry(tx -> refreshTasks(partnership, batch, tx));
+    }
+  }
+
+  private List<CaseRow> refreshTasks(PartnershipId partnership, List<String> ids, Store.Tx tx) {
+    Instant now = Clocks.now(clock, partnership, tx);
+    TaskRepository tasks = tx.repository(TaskRepository.class);
+    List<CaseRow> rows = tx.cases().byIds(partnership, ids);
+    List<StoredCase> cases =
+        new PartnershipData(partnership, tx, cache, now).cases().inBatches(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      CaseFile caseFile = cases.get(i).caseFile();
+      if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
+        tasks.replace(
+            partnership,
+            rows.get(i).id(),
+            new CaseTasks(caseFile, Engine.assess(caseFile, now, now)).all());
       }
     }
     return rows;

@@ -71,6 +71,12 @@ public record PartnershipService(QueryRunner queries) {
         + backfill.backfillProgress(partnership);
   }
 
+  /** Brings task lists into line with the people who have joined or left. */
+  public void refreshTasks(PartnershipId partnership) {
+    new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
+        .refreshTasks(partnership);
+  }
+
   /** Returns every partnership's activity, for background jobs. */
   public List<PartnershipActivity> activity() {
     return queries

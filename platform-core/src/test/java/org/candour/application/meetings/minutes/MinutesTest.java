@@ -85,6 +85,12 @@ class MinutesTest {
       return by(person, new MinutesCommand.AnswerMinutes(sequence, confirms, reason));
     }
 
+    List<String> recordsToCheck(String person) {
+      return at.casework().home().view(at.user(person)).orElseThrow().pending().records().stream()
+          .map(record -> record.reference())
+          .toList();
+    }
+
     List<String> waitingFor(String person) {
       return at.casework().minutes().waiting(at.user(person)).stream()
           .map(waiting -> waiting.bodyName() + (waiting.returned() ? " came back" : " to confirm"))
@@ -120,6 +126,17 @@ class MinutesTest {
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
     assertEquals(Optional.empty(), held.seenBy("officer", Optional.empty()), "who has no seat");
+  }
+
+  @Test
+  void once_confirmed_leave_members_no_record_to_check(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.sends();
+    assertThat(held.later(1).recordsToCheck("nurse")).containsExactly(held.decided().reference());
+
+    done(held.later(2).answers("director", true, ""));
+
+    assertThat(held.later(3).recordsToCheck("nurse")).isEmpty();
   }
 
   @Test

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
@@ -25,8 +27,10 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -94,6 +98,12 @@ class ReturnChangesTest {
 
     CaseView view() {
       return unit.casework().cases().view(unit.user("ann"), reference).orElseThrow();
+    }
+
+    List<String> tasks() {
+      return unit.casework().home().view(unit.user("ann")).orElseThrow().tasks().dated().stream()
+          .map(row -> row.stepName())
+          .toList();
     }
 
     AgencyReturn owed() {
@@ -235,6 +245,7 @@ class ReturnChangesTest {
 
     asked.assertMailed("ann@council.example", "Action needed: Name another contact for a return");
     assertThat(conflicted.get()).containsExactly("jo");
+    assertThat(asked.tasks()).contains("Name another contact for Mill School");
 
     done(
         asked.by(
@@ -247,6 +258,39 @@ class ReturnChangesTest {
                 Optional.of(contact("sam")),
                 true)));
     assertThat(conflicted.get()).isEmpty();
+    assertThat(asked.tasks()).doesNotContain("Name another contact for Mill School");
+  }
+
+  @Test
+  void a_contact_who_leaves_is_a_task_to_name_another(TestStore db) {
+    Asked asked = Asked.on(db);
+    TenantUser ann = asked.unit().user("ann");
+    Casework casework = asked.unit().casework();
+    PersonId jo = new PersonId("jo");
+    done(
+        asked.by(
+            "ann",
+            new ReturnChangeCommand.ChangeReturnContact(
+                REVIEW, STEP, asked.school(), Optional.of(jo), Optional.empty(), true)));
+    casework.people().view(ann, Optional.empty()).orElseThrow().roster().held().stream()
+        .filter(held -> held.appointment().person().equals(jo))
+        .forEach(
+            held ->
+                done(
+                    casework
+                        .people()
+                        .execute(
+                            ann,
+                            new AppointmentCommand.EndAppointment(
+                                held.id(),
+                                Optional.empty(),
+                                AppointmentEvent.AppointmentEnded.Because.LEFT,
+                                Optional.empty()),
+                            CommandOptions.now())));
+
+    casework.partnerships().refreshTasks(db.here());
+
+    assertThat(asked.tasks()).contains("Name another contact for Mill School");
   }
 
   @Test

@@ -164,7 +164,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   }
 
   /** Completes the report and sends it to the chair. Returns the submission. */
-  long submit() {
+  public long submit() {
     PanelFixture.done(
         save(
             "manager",

@@ -7,7 +7,6 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueFilter;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.Task;
-import org.candour.engine.tasks.TaskOwner;
 
 /** The projection of every case's tasks. Queries cover only the cases that their scope can open. */
 public interface TaskRepository {
@@ -18,11 +17,8 @@ public interface TaskRepository {
   /** Notes that a case's tasks are up to date. Saving the case itself also does this. */
   void markCurrent(PartnershipId partnership, String caseId);
 
-  /** Returns the named people who own a task. */
-  List<TaskOwner> namedOwners(PartnershipId partnership);
-
-  /** Notes that the tasks of each case in which this owner has one are out of date. */
-  void markOutdated(PartnershipId partnership, TaskOwner owner);
+  /** Returns the ids of the cases in which a named person or an agency has a task. */
+  List<String> dependingOnPeople(PartnershipId partnership);
 
   /** Returns all the tasks of the given cases by case id, without checking access. */
   Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds);

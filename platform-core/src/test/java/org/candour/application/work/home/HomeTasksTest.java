@@ -1,0 +1,89 @@
+package org.candour.application.work.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.AppointmentRow;
+import org.candour.application.common.store.AppointmentRowFixture;
+import org.candour.application.reviews.reports.ReportFixture;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.AtInstant;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Home lists a task")
+class HomeTasksTest {
+
+  private static List<String> tasks(Casework casework, TenantUser user) {
+    HomeView.Tasks tasks = casework.home().view(user).orElseThrow().tasks();
+    return Stream.concat(
+            tasks.dated().stream().map(ListRows.WorkRow::stepName),
+            tasks.undated().stream().map(row -> row.task().name()))
+        .toList();
+  }
+
+  @Test
+  void for_a_post_that_only_settles_disagreements(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    at.holds("commissioner", "police");
+    String reference = DecidedCase.referred(at);
+    at.onCase(
+        "manager", reference, new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))));
+
+    done(
+        at.casework()
+            .cases()
+            .execute(
+                at.user("manager"),
+                reference,
+                new DecisionCommand.RaiseDisagreement(
+                    "review-1", "what-next", "They see it differently."),
+                CommandOptions.now().reportedAt(new AtInstant(at.now()))));
+
+    assertThat(tasks(at.casework(), at.user("commissioner")))
+        .containsExactly("Settle the disagreement");
+  }
+
+  @Test
+  void for_the_business_unit_once_the_person_it_was_sent_to_has_left(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+    db.run(
+        tx -> {
+          for (AppointmentRow row : tx.appointments().of(db.here(), at.user("director").person())) {
+            tx.appointments()
+                .change(
+                    db.here(),
+                    AppointmentRowFixture.of(
+                        row.id(),
+                        row.person(),
+                        row.agency(),
+                        row.kind(),
+                        row.body(),
+                        row.holding(),
+                        row.from(),
+                        Optional.of(row.from())));
+          }
+        });
+
+    at.casework().partnerships().refreshTasks(db.here());
+
+    assertThat(tasks(at.casework(), at.user("manager")))
+        .contains("Send the report to another signer");
+  }
+}
