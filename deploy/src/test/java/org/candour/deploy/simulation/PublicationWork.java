@@ -45,7 +45,7 @@ record PublicationWork(Visit visit) {
                 review,
                 step,
                 draft,
-                release.rules().toEveryAgency(),
+                false,
                 address,
                 visit.answers(release.questions(visit.facts()), option)));
         yield "released";

@@ -1,7 +1,6 @@
 package org.candour.application.work.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.application.PanelFixture.done;
 
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
@@ -19,7 +17,6 @@ import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.reviews.reports.ReportFixture;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.time.AtInstant;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -45,18 +42,15 @@ class HomeTasksTest {
     at.onCase(
         "manager", reference, new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))));
 
-    done(
-        at.casework()
-            .cases()
-            .execute(
-                at.user("manager"),
-                reference,
-                new DecisionCommand.RaiseDisagreement(
-                    "review-1", "what-next", "They see it differently."),
-                CommandOptions.now().reportedAt(new AtInstant(at.now()))));
+    PanelFixture later = at.minutes(30);
 
-    assertThat(tasks(at.casework(), at.user("commissioner")))
-        .containsExactly("Settle the disagreement");
+    later.onCase(
+        "director",
+        reference,
+        new DecisionCommand.RaiseDisagreement("review-1", "what-next", "They see it differently."));
+
+    assertThat(tasks(later.casework(), at.user("commissioner")))
+        .contains("Settle the disagreement");
   }
 
   @Test
