@@ -105,6 +105,14 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
+  public List<String> dependingOnPeople(PartnershipId partnership) {
+    return sql.query(
+        "select distinct subject from open_task where partnership = ?"
+            + " and (owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%') order by subject",
+        row -> row.getString(1), List.of(partnership.value()));
+  }
+
+  @Override
   public Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds) {
     if (caseIds.isEmpty()) {
       return Map.of();
