@@ -51,7 +51,6 @@ class BundledCompatibilityTest {
       List.of(
           "dudley/case-file-audit/returns/audit-answers",
           "dudley/case-file-audit/tool-sent/audit-questions",
-          "kent/rapid-review/decision/learning-spread",
           "kent/practice-review/reviewer-commissioned/knows-research",
           "kent/practice-review/reviewer-commissioned/knows-reviews",
           "kent/practice-review/reviewer-commissioned/sees-complexity",
@@ -62,9 +61,6 @@ class BundledCompatibilityTest {
           "kent/rapid-review/reviewer-commissioned/sees-complexity",
           "kent/rapid-review/reviewer-commissioned/tells-findings",
           "kent/rapid-review/reviewer-commissioned/without-hindsight",
-          "mk-together/adult-rapid-review/action-plan/smart",
-          "mk-together/child-rapid-review/action-plan/smart",
-          "mk-together/domestic-homicide-rapid-review/action-plan/smart",
           "mk-together/single-agency-learning/threshold-considered/of-value");
 
   /** The service asks this where a framework asks an agency nothing. It is no part of the text. */

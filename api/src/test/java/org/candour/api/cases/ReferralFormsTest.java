@@ -57,7 +57,7 @@ class ReferralFormsTest {
       ReviewType type = framework.reviews().get(form.type());
       assertEquals(type.referral().facts(), ids(form.facts()));
       assertEquals(
-          type.referral().questions().stream()
+          type.referral().askedQuestions().stream()
               .map(question -> question.field().id())
               .collect(Collectors.toSet()),
           ids(form.answers()));

@@ -113,7 +113,15 @@ record MeetingWork(Visit visit) {
                 new MinutesCommand.SendMinutes(Optional.of(chair)),
                 options));
     TenantUser confirmer = visit.world().cast().user(chair);
-    if (visit.casework().home().documentApprovals(confirmer).orElseThrow().minutes().stream()
+    if (visit
+        .casework()
+        .home()
+        .viewWithAttention(confirmer)
+        .orElseThrow()
+        .attention()
+        .approvals()
+        .minutes()
+        .stream()
         .noneMatch(waiting -> waiting.meeting().equals(meeting.meeting()))) {
       throw new Attempts.Refusal("The chair is not asked to confirm the minutes.");
     }

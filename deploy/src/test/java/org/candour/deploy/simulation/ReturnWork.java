@@ -186,7 +186,15 @@ record ReturnWork(Visit visit) {
         visit.user(),
         new ReturnCommand.AskForWord(review, offer.step(), agency, manager, answer, seen));
     TenantUser approver = visit.world().cast().user(manager);
-    if (visit.casework().home().documentApprovals(approver).orElseThrow().returns().isEmpty()) {
+    if (visit
+        .casework()
+        .home()
+        .viewWithAttention(approver)
+        .orElseThrow()
+        .attention()
+        .approvals()
+        .returns()
+        .isEmpty()) {
       throw new Attempts.Refusal("The manager is not asked to approve the return.");
     }
     visit.world().openCase(approver, visit.reference());
