@@ -1532,6 +1532,8 @@ components:
         - $ref: "#/components/schemas/AddRelative"
         - $ref: "#/components/schemas/ChangeFamilyMember"
         - $ref: "#/components/schemas/RemoveRelative"
+        - $ref: "#/components/schemas/RecordSubject"
+        - $ref: "#/components/schemas/WithdrawSubject"
         - $ref: "#/components/schemas/NoteScrutiny"
         - $ref: "#/components/schemas/AnswerChallenge"
         - $ref: "#/components/schemas/Agree"
@@ -1574,6 +1576,8 @@ components:
           add-relative: "#/components/schemas/AddRelative"
           change-family-member: "#/components/schemas/ChangeFamilyMember"
           remove-relative: "#/components/schemas/RemoveRelative"
+          record-subject: "#/components/schemas/RecordSubject"
+          withdraw-subject: "#/components/schemas/WithdrawSubject"
           note-scrutiny: "#/components/schemas/NoteScrutiny"
           answer-challenge: "#/components/schemas/AnswerChallenge"
           agree: "#/components/schemas/Agree"
@@ -2051,6 +2055,28 @@ components:
           properties:
             do: { type: string, enum: [remove-relative] }
             member: { type: string, maxLength: 200 }
+    RecordSubject:
+      description: |
+        Makes a relative a further subject of the review, or changes the given facts of one. Business unit only.
+        A fact about the incident is the first subject's until it is given. Any other is unknown until it is given.
+        Their name, date of birth, address and sex are family details.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [record-subject] }
+            member: { type: string, maxLength: 200, description: "A relative's id." }
+            facts: { $ref: "#/components/schemas/AnswerMap" }
+    WithdrawSubject:
+      description: Corrects the record, so that a relative is no longer a subject. They stay in the family. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [withdraw-subject] }
+            member: { type: string, maxLength: 200 }
     FamilyDetails:
       type: object
       description: |
@@ -2079,8 +2105,19 @@ components:
       additionalProperties: false
       properties:
         details: { $ref: "#/components/schemas/FamilyDetails" }
+        alsoSubject: { type: boolean, description: Whether they are a further subject of the review. }
+        facts: { $ref: "#/components/schemas/AnswerMap" }
     Family:
       x-record: org.candour.api.cases.family.FamilyResponse
+      properties:
+        subjects: { description: "Every subject, the first one first. Other responses describe only the first." }
+    ReviewSubject:
+      x-record: org.candour.api.cases.SubjectResponse
+      properties:
+        member: { description: The person's id within the case. }
+        harm: { description: "Death or serious harm, with its date, as text." }
+        tests: { description: The criteria of the case's reviews as they stand for this person. }
+        duties: { description: "The ids of the outstanding steps that are about this person, if there are several subjects." }
     FamilyMember:
       x-record: org.candour.api.cases.family.FamilyResponse$Member
       properties:

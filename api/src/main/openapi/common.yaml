@@ -636,6 +636,8 @@ components:
             - promise-closed
             - family-member-changed
             - relative-removed
+            - subject-recorded
+            - subject-withdrawn
             - scrutiny-noted
             - scrutiny-sample-taken
             - blind-audit-began

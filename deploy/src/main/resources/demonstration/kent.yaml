@@ -163,3 +163,38 @@
         - { person: rachel-tan, seat: health, ballot: aye }
     - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-6 12:00, answers: { covering-letter: true, what-happened: true, why-decided: true, how-together: true, common-practice: true, done-differently: true, how-learned: true } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: board-informed, basis: report, happened: T-6 14:00 }
+
+- what: two siblings harmed in one incident
+  lines:
+    - by: diane-whitlock
+      refer: rapid-review
+      agency: county-council
+      basis: report
+      happened: T-1 10:15
+      facts:
+        child-name: Isla Tremlett
+        born: P5Y2M11D
+        incident-on: T-4
+        council-aware: T-3 09:30
+        panel-notified: true
+        panel-notified-on: T-1
+        abuse: suspected
+        died: false
+        seriously-harmed: true
+        place: our-area
+        normally-resident: true
+        looked-after: false
+      subject: { sex: female, ethnicity: white-british, address: "8 Saltings Way, Sheerness" }
+      relatives:
+        - details: { name: Noah Tremlett, relationship: brother, born: P2Y9M4D, ethnicity: white-british, household: true }
+          alsoSubject: true
+          facts: { died: false, seriously-harmed: true, looked-after: false }
+        - details: { name: Gemma Tremlett, relationship: mother, born: P30Y1M20D, household: true }
+      answers:
+        national-reference: NP-0541
+        what-happened: Isla and Noah were rescued from a fire at home, where they had been left alone overnight. Both are in hospital with burns.
+        present-safety: Both children are in hospital, and will go to foster carers together.
+        parallel-proceedings: The police are investigating neglect.
+        initial-assessment: The review should consider earlier reports that the children were left alone.
+    - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-1 14:00 }
+    - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }

@@ -206,6 +206,8 @@ class CaseEntryDescriptionsTest {
       111 Restrictions on a return set | Northshire Police: 1 answer and 1 file restricted.
       112 Invited contact for Northshire Police joined: Mo Field
       113 Report redirected to Mo Field for sign-off
+      114 Further subject recorded | Sam Reed (father).
+      115 Further subject withdrawn | Sam Reed (father).
       """;
 
   private static List<JournalEvent> events() {
@@ -373,7 +375,9 @@ class CaseEntryDescriptionsTest {
         new ReturnEvent.ReturnProposalAnswered("r1", "returns", "police", 4, true, Map.of()),
         new ReturnEvent.ReturnRestricted("r1", "returns", "police", Set.of("fact"), Set.of(4L)),
         new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
-        new ReportEvent.ReportRedirected("r1", MO, 2, REASON));
+        new ReportEvent.ReportRedirected("r1", MO, 2, REASON),
+        new FamilyEvent.SubjectRecorded("relative-1", Map.of()),
+        new FamilyEvent.SubjectWithdrawn("relative-1"));
   }
 
   private static Sitting sitting() {

@@ -35,6 +35,7 @@ class RetentionCoverageTest {
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
+      SubjectRecorded
       ReturnClosed MoreTimeAsked ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised

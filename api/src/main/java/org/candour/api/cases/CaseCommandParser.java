@@ -76,6 +76,10 @@ public final class CaseCommandParser {
               Map.entry(
                   "change-family-member", (json, framework) -> FamilyCommandParser.change(json)),
               Map.entry("remove-relative", (json, framework) -> FamilyCommandParser.remove(json)),
+              Map.entry("record-subject", FamilyCommandParser::recordSubject),
+              Map.entry(
+                  "withdraw-subject",
+                  (json, framework) -> FamilyCommandParser.withdrawSubject(json)),
               Map.entry("note-scrutiny", CaseCommandParser::note),
               Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
               Map.entry("agree", CaseCommandParser::agree),
@@ -108,7 +112,7 @@ public final class CaseCommandParser {
         json.text("agency"),
         FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
         answers(json, framework),
-        FamilyCommandParser.referred(json));
+        FamilyCommandParser.referred(json, framework));
   }
 
   private static CaseCommand placeholder(JsonRequest json, Framework framework) {

@@ -4,16 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 
@@ -35,14 +38,45 @@ final class FamilyCommandParser {
     return new FamilyCommand.RemoveRelative(json.text("member"));
   }
 
-  static Optional<ReferralCommand.ReferredFamily> referred(JsonRequest json) {
-    List<Map<String, Value>> relatives = json.objects("relatives", FamilyCommandParser::relative);
+  static CaseCommand recordSubject(JsonRequest json, Framework framework) {
+    return new FamilyCommand.RecordSubject(json.text("member"), facts(json, framework));
+  }
+
+  static CaseCommand withdrawSubject(JsonRequest json) {
+    return new FamilyCommand.WithdrawSubject(json.text("member"));
+  }
+
+  private static Map<String, Value> facts(JsonRequest json, Framework framework) {
+    return FrameworkAnswerParsers.facts(framework).parseAll(json, "facts");
+  }
+
+  private record Referred(
+      Map<String, Value> details, boolean alsoSubject, Map<String, Value> facts) {}
+
+  static Optional<ReferralCommand.ReferredFamily> referred(JsonRequest json, Framework framework) {
+    List<Referred> referred =
+        json.objects(
+            "relatives",
+            each -> new Referred(relative(each), each.flag("alsoSubject"), facts(each, framework)));
+    List<Map<String, Value>> relatives = referred.stream().map(Referred::details).toList();
+    Map<Integer, Map<String, Value>> subjects = new TreeMap<>();
+    for (int index = 0; index < referred.size(); index++) {
+      if (referred.get(index).alsoSubject()) {
+        subjects.put(index, referred.get(index).facts());
+      } else if (!referred.get(index).facts().isEmpty()) {
+        json.addError(
+            "relatives",
+            "has facts for a person who is not a subject.",
+            "Set “alsoSubject” for them.");
+      }
+    }
     if (relatives.size() > Family.MAX_RELATIVES) {
       json.addError(
           "relatives", "has too many people.", "Send at most " + Family.MAX_RELATIVES + ".");
     }
     return ReferralCommand.ReferredFamily.of(
-        parser(FamilyFields.ofSubject()).parseAll(json, "subject"), relatives);
+            parser(FamilyFields.ofSubject()).parseAll(json, "subject"), relatives)
+        .map(family -> family.withSubjects(subjects));
   }
 
   /** Accepts any member id. The engine checks that the person is in the family. */

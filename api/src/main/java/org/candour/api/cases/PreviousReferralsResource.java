@@ -9,6 +9,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.view.FrameworkAnswerParsers;
@@ -17,6 +18,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.family.SubjectFields;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -43,11 +45,17 @@ public class PreviousReferralsResource extends AbstractResource {
     Caller caller = caller();
     Facts facts =
         new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(json, "facts"));
+    Optional<ReferralCommand.ReferredFamily> family =
+        FamilyCommandParser.referred(json, caller.framework());
     List<Map<String, Value>> relatives =
-        FamilyCommandParser.referred(json)
-            .map(ReferralCommand.ReferredFamily::relatives)
-            .orElse(List.of());
+        family.map(ReferralCommand.ReferredFamily::relatives).orElse(List.of());
     json.validate();
-    return CaseSearchResponse.of(listService.referredBefore(caller.user(), facts, relatives));
+    Facts ofEveryone =
+        new SubjectFields(caller.framework())
+            .ofReferral(
+                facts,
+                relatives,
+                family.map(ReferralCommand.ReferredFamily::subjects).orElse(Map.of()));
+    return CaseSearchResponse.of(listService.referredBefore(caller.user(), ofEveryone, relatives));
   }
 }

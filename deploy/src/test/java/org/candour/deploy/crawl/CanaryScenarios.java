@@ -259,6 +259,7 @@ final class CanaryScenarios {
     castRequesters(kent, "district-councils");
     CanarySteps steps = new CanarySteps(kent);
     steps.refer(REFERRER, KENT_REFERRAL);
+    steps.addSubject();
     steps.complete("national-notification");
     steps.complete("summaries-requested");
     steps.ask("agency-summaries", "hospitals", RESPONDENT);

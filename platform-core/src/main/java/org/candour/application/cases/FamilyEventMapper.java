@@ -2,6 +2,7 @@ package org.candour.application.cases;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.journal.FamilyEvent;
@@ -27,6 +28,12 @@ final class FamilyEventMapper {
     if (command instanceof FamilyCommand.RemoveRelative remove) {
       return new FamilyEvent.RelativeRemoved(remove.member());
     }
+    if (command instanceof FamilyCommand.RecordSubject subject) {
+      return new FamilyEvent.SubjectRecorded(subject.member(), subject.facts());
+    }
+    if (command instanceof FamilyCommand.WithdrawSubject withdraw) {
+      return new FamilyEvent.SubjectWithdrawn(withdraw.member());
+    }
     throw new IllegalArgumentException("No events for " + command.getClass());
   }
 
@@ -40,6 +47,10 @@ final class FamilyEventMapper {
           new FamilyEvent.RelativeAdded(
               Family.relativeId(index + 1L), family.relatives().get(index)));
     }
+    new TreeMap<>(family.subjects())
+        .forEach(
+            (index, facts) ->
+                events.add(new FamilyEvent.SubjectRecorded(Family.relativeId(index + 1L), facts)));
     return events;
   }
 }

@@ -6,8 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
 
 /**
  * The person that a case is about, as far as its facts show. Frameworks do not mark which fact
@@ -16,8 +19,9 @@ import java.util.stream.Collectors;
  *
  * @param names the names as entered, with any alias last
  * @param born the date of birth as text; empty if unknown
+ * @param others the further subjects, if this is the first of several
  */
-public record CaseSubject(List<String> names, Optional<String> born) {
+public record CaseSubject(List<String> names, Optional<String> born, List<CaseSubject> others) {
   private static final Pattern NAME =
       Pattern.compile(
           "name|(?=.*\\bnames?\\b).*\\b(child|baby|infant|adult|person|subject)s?\\b.*|.*\\bknown-as\\b.*");
@@ -30,8 +34,44 @@ public record CaseSubject(List<String> names, Optional<String> born) {
   /** The maximum total length of the names stored for lists, in characters. */
   private static final int MAX_NAMES_LENGTH = 1_900;
 
+  /** Starts the stored line of each further subject. No name starts with white space. */
+  private static final String NEXT_SUBJECT = "\t";
+
   public CaseSubject {
     names = List.copyOf(names);
+    others = List.copyOf(others);
+  }
+
+  /** Creates one person. */
+  public CaseSubject(List<String> names, Optional<String> born) {
+    this(names, born, List.of());
+  }
+
+  /** Returns each subject alone, the first one first. */
+  public List<CaseSubject> everyone() {
+    return Stream.concat(Stream.of(new CaseSubject(names, born)), others.stream()).toList();
+  }
+
+  /** Whether this fact holds a date of birth. */
+  public static boolean isBirth(String fact) {
+    return BORN.matcher(fact).matches();
+  }
+
+  /** Returns "A", "A and B" or "A and 11 others"; empty if no name is known. */
+  public String label() {
+    return summarise(person -> person.names.stream().findFirst().orElse(""));
+  }
+
+  private String summarise(Function<CaseSubject, String> name) {
+    List<String> known = everyone().stream().map(name).filter(text -> !text.isEmpty()).toList();
+    if (known.isEmpty() || others.isEmpty()) {
+      return String.join("", known);
+    }
+    return known.get(0)
+        + " and "
+        + (others.size() == 1 && known.size() == 2
+            ? known.get(1)
+            : Plural.count(others.size(), "other"));
   }
 
   /** Whether an agency needs this fact to find the person in its own records. */
@@ -64,7 +104,8 @@ public record CaseSubject(List<String> names, Optional<String> born) {
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList(),
-        dateOfBirth(facts).map(Value::displayText));
+        dateOfBirth(facts).map(Value::displayText),
+        facts.others().values().stream().map(own -> of(new Facts(own))).toList());
   }
 
   /** Returns the subject's full or partial date of birth, if the facts hold one. */
@@ -79,15 +120,18 @@ public record CaseSubject(List<String> names, Optional<String> born) {
 
   /**
    * Serialises the subject for the case list: one line for the date of birth, then one for each
-   * name.
+   * name, and the same for each further subject.
    */
   public String serialise() {
-    List<String> lines = new ArrayList<>(List.of(born.orElse("")));
-    int length = 0;
-    for (String name : names) {
-      length += name.length() + 1;
-      if (length < MAX_NAMES_LENGTH) {
-        lines.add(name);
+    List<String> lines = new ArrayList<>();
+    int length = others.stream().mapToInt(other -> other.born.orElse("").length() + 2).sum();
+    for (CaseSubject person : everyone()) {
+      lines.add((lines.isEmpty() ? "" : NEXT_SUBJECT) + person.born.orElse(""));
+      for (String name : person.names) {
+        length += name.length() + 1;
+        if (length < MAX_NAMES_LENGTH) {
+          lines.add(name);
+        }
       }
     }
     return String.join("\n", lines);
@@ -95,6 +139,15 @@ public record CaseSubject(List<String> names, Optional<String> born) {
 
   /** Parses the output of {@link #serialise()}. */
   public static CaseSubject parse(String serialised) {
+    List<CaseSubject> people =
+        Arrays.stream(serialised.split("\n" + NEXT_SUBJECT, -1))
+            .map(CaseSubject::parseOne)
+            .toList();
+    return new CaseSubject(
+        people.get(0).names, people.get(0).born, people.subList(1, people.size()));
+  }
+
+  private static CaseSubject parseOne(String serialised) {
     List<String> lines = Arrays.asList(serialised.split("\n"));
     return new CaseSubject(
         lines.subList(1, Math.max(1, lines.size())),
@@ -106,13 +159,21 @@ public record CaseSubject(List<String> names, Optional<String> born) {
    * is known.
    */
   public String displayText() {
-    return names.isEmpty()
-        ? ""
-        : String.join(", ", names) + born.map(day -> ", born " + day).orElse("");
+    return everyone().stream()
+        .filter(person -> !person.names.isEmpty())
+        .map(
+            person ->
+                String.join(", ", person.names)
+                    + person.born.map(day -> ", born " + day).orElse(""))
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns the initials of the first listed name, for lists: "ZO" for Zoë O'Brien. */
   public String initials() {
+    return summarise(CaseSubject::ownInitials);
+  }
+
+  private String ownInitials() {
     return names.stream()
         .limit(1)
         .flatMap(SEPARATORS::splitAsStream)
@@ -140,7 +201,8 @@ public record CaseSubject(List<String> names, Optional<String> born) {
   /**
    * Returns whether this may be the same person: a name matches and the dates of birth do not
    * conflict. Name parts may be in any order, with others between them. If the dates of birth are
-   * equal, one wrong letter is allowed.
+   * equal, one wrong letter is allowed, but not an initial: Jayden and Kayden are likely to be
+   * twins.
    */
   public boolean mayBeSamePerson(CaseSubject other) {
     boolean sameBirth = born.isPresent() && born.equals(other.born);
@@ -161,6 +223,14 @@ public record CaseSubject(List<String> names, Optional<String> born) {
     return !name.isEmpty()
         && (String.join("", name).equals(String.join("", other))
             || (name.size() > 1 && other.containsAll(name))
-            || (sameBirth && SearchNormaliser.matchesFuzzily(String.join(" ", other), name)));
+            || (sameBirth && name.stream().allMatch(part -> hasNearMatch(other, part))));
+  }
+
+  private static boolean hasNearMatch(List<String> name, String part) {
+    return name.stream()
+        .anyMatch(
+            word ->
+                word.charAt(0) == part.charAt(0)
+                    && SearchNormaliser.matchesFuzzily(word, List.of(part)));
   }
 }

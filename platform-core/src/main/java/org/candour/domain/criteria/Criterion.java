@@ -16,8 +16,24 @@ import org.candour.domain.time.PartialDate;
  * people make the decision.
  */
 public sealed interface Criterion {
-  /** Evaluates this criterion against the facts. */
-  Finding evaluate(Facts facts);
+  /**
+   * Evaluates this criterion for one subject at a time, so that their facts are never mixed. It is
+   * met if any of them meets it, and otherwise unknown if it is unknown for any.
+   */
+  default Finding evaluate(Facts facts) {
+    if (!facts.hasSeveralSubjects()) {
+      return evaluateOne(facts);
+    }
+    List<Finding> findings = facts.bySubject().values().stream().map(this::evaluateOne).toList();
+    Answer answer = KleeneLogic.any(findings);
+    return findings.stream()
+        .filter(finding -> finding.answer() == answer)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Evaluates this criterion against the facts of one subject. */
+  Finding evaluateOne(Facts facts);
 
   /** Returns the ids of the facts that it reads. */
   Stream<String> factIds();
@@ -64,7 +80,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding("all of these", KleeneLogic.all(parts), parts);
     }
@@ -97,7 +113,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding("any of these", KleeneLogic.any(parts), parts);
     }
@@ -130,7 +146,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding(Finding.NONE, KleeneLogic.any(parts).not(), parts);
     }
@@ -162,7 +178,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       Finding found = of.evaluate(facts);
       return found.answer() == Answer.NOT_KNOWN
           ? new Finding(found.says(), meanwhile, List.of())
@@ -201,7 +217,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding(
           "at least " + atLeast + " of these", KleeneLogic.atLeast(atLeast, parts), parts);
@@ -235,7 +251,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       return new Finding(label, answer(facts.of(fact)), List.of());
     }
 
@@ -291,7 +307,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       Optional<Long> actual = number(facts, fact);
       Optional<Long> bound = other.map(id -> number(facts, id)).orElse(Optional.of(than));
       Answer answer =
@@ -335,7 +351,7 @@ public sealed interface Criterion {
       Optional<String> label)
       implements Criterion {
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       String message = label.orElseGet(this::condition);
       // Figures are supplied only for a review in a case, not when a policy is checked.
       if (facts.recordedValue(figure.fact()).isEmpty()) {
@@ -383,7 +399,7 @@ public sealed interface Criterion {
 
     /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       Optional<PartialDate> first = facts.of(fact).knownDay();
       Optional<PartialDate> second = facts.of(before).knownDay();
       Answer answer =
@@ -456,7 +472,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       Answer answer =
           facts.of(fact(step)) instanceof Value.Choice came
               ? Answer.of(
@@ -497,7 +513,7 @@ public sealed interface Criterion {
 
     /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override
-    public Finding evaluate(Facts facts) {
+    public Finding evaluateOne(Facts facts) {
       Optional<PartialDate> birth = facts.of(born).knownDay();
       Optional<PartialDate> day = facts.of(on).knownDay();
       if (birth.isEmpty() || day.isEmpty()) {

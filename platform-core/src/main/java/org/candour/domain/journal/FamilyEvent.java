@@ -35,4 +35,20 @@ public sealed interface FamilyEvent extends JournalEvent {
   /** A relative was removed. Their details stay in the journal until they are erased. */
   @Stored("relative-removed")
   record RelativeRemoved(String member) implements FamilyEvent {}
+
+  /**
+   * A relative was made a further subject of the review, or their facts were changed.
+   *
+   * @param answers only the changed facts
+   */
+  @Stored("subject-recorded")
+  record SubjectRecorded(String member, Map<String, Value> answers) implements FamilyEvent {
+    public SubjectRecorded {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /** A further subject was recorded in error. They stay in the family. */
+  @Stored("subject-withdrawn")
+  record SubjectWithdrawn(String member) implements FamilyEvent {}
 }

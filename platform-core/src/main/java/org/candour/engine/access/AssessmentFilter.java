@@ -3,6 +3,7 @@ package org.candour.engine.access;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,12 +112,27 @@ record AssessmentFilter(
     assessment.all().forEach(review -> needed.addAll(factsNeeded(review)));
     Map<String, Value> values = new HashMap<>(assessment.facts().values());
     values.keySet().removeIf(id -> !CaseSubject.identifies(id) && !needed.contains(id));
-    return new CaseJournalIndex(assessment.knownAt(), caseFile.withJournal(visible))
-        .facts()
-        .with(
-            reader.handlesContacts()
-                ? values
-                : new FamilyForAgency(caseFile, reader).limitAddress(values));
+    Facts first =
+        new CaseJournalIndex(assessment.knownAt(), caseFile.withJournal(visible))
+            .facts()
+            .with(
+                reader.handlesContacts()
+                    ? values
+                    : new FamilyForAgency(caseFile, reader).limitAddress(values));
+    Map<String, Map<String, Value>> others = new LinkedHashMap<>();
+    assessment.facts().others().forEach((member, own) -> others.put(member, limit(own, needed)));
+    return new Facts(first.values(), others);
+  }
+
+  /** A further subject's address is a family detail, which has its own limits. */
+  private static Map<String, Value> limit(Map<String, Value> own, Set<String> needed) {
+    Map<String, Value> shown = new HashMap<>(own);
+    shown.replaceAll(
+        (id, value) ->
+            !CaseSubject.isAddress(id) && (CaseSubject.identifies(id) || needed.contains(id))
+                ? value
+                : new Value.NotKnown());
+    return shown;
   }
 
   private Set<String> factsNeeded(ReviewStatus review) {

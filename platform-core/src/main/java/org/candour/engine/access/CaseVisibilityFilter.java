@@ -149,7 +149,8 @@ public record CaseVisibilityFilter(
       return List.of();
     }
     return Stream.concat(
-            CaseSubject.of(now.facts()).names().stream(),
+            CaseSubject.of(now.facts()).everyone().stream()
+                .flatMap(subject -> subject.names().stream()),
             family(reader, now).relatives().stream().flatMap(relative -> relative.name().stream()))
         .distinct()
         .toList();

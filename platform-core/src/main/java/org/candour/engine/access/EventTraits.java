@@ -176,6 +176,8 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(FamilyEvent.FamilyMemberChanged.class, FAMILY, CONFINED, ORIGINAL);
     row(FamilyEvent.RelativeAdded.class, FAMILY, CONFINED, ORIGINAL);
     row(FamilyEvent.RelativeRemoved.class, FAMILY, NO_TEXT, ORIGINAL);
+    row(FamilyEvent.SubjectRecorded.class, FAMILY, CONFINED, ORIGINAL);
+    row(FamilyEvent.SubjectWithdrawn.class, FAMILY, NO_TEXT, ORIGINAL);
     row(FileEvent.FileAttached.class, ATTACHMENT, AS_ATTACHED, MAY_QUOTE);
     row(HistoryEvent.HistoryImported.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(HistoryEvent.HistoryRemoved.class, AUDITORS, CONFINED, ORIGINAL);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -26,6 +27,7 @@ import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
  */
 record AnchorResolver(
     CaseJournalIndex index,
+    Facts facts,
     ReviewJournalIndex review,
     WorkingCalendar calendar,
     Function<String, StepStatus> steps)
@@ -36,8 +38,7 @@ record AnchorResolver(
   @Override
   public Optional<Anchored> apply(DeadlineAnchor anchor) {
     if (anchor instanceof FactDate fact) {
-      return index
-          .facts()
+      return facts
           .of(fact.fact())
           .moment()
           .map(when -> new Anchored(when, index.sequenceOf(fact.fact())));
@@ -80,9 +81,7 @@ record AnchorResolver(
     return anchor
         .parts()
         .anyMatch(
-            part ->
-                part instanceof FactDate fact
-                    && index.facts().of(fact.fact()) instanceof Value.Partly);
+            part -> part instanceof FactDate fact && facts.of(fact.fact()) instanceof Value.Partly);
   }
 
   private Optional<Anchored> planned(DeadlineAnchor anchor) {

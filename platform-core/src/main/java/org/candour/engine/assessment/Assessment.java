@@ -1,7 +1,6 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,9 +148,7 @@ public record Assessment(
     if (more.isEmpty()) {
       return this;
     }
-    Map<String, Value> all = new HashMap<>(facts().values());
-    all.putAll(more);
-    Facts known = new Facts(all);
+    Facts known = facts().with(more);
     Pathways retested = pathways.mapReviews(review -> review.testedOn(known));
     return new Assessment(times, details.withFacts(known), retested, concerns, plan);
   }

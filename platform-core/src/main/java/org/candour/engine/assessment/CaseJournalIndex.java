@@ -7,16 +7,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.contacts.Contacts;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.SubjectFields;
 import org.candour.engine.validation.FactsAnswered;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -27,6 +31,9 @@ public final class CaseJournalIndex {
   private final Journal journal;
   private final Map<String, Value> facts = new HashMap<>();
   private final Facts asFacts;
+  private final TreeMap<Long, Map<String, Value>> factsByEntry = new TreeMap<>();
+  private final FrameworkHistory frameworks;
+  private boolean hasFurtherSubjects;
   private final Map<String, Long> factSequences = new HashMap<>();
   private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
   private Optional<String> reference = Optional.empty();
@@ -37,12 +44,35 @@ public final class CaseJournalIndex {
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
     journal = caseFile.journal().asOf(knownAt);
-    journal.active().forEach(known -> read(known, caseFile.frameworks()));
-    asFacts = new Facts(facts);
+    frameworks = caseFile.frameworks();
+    journal.active().forEach(this::read);
+    asFacts = withSubjects(facts, Long.MAX_VALUE);
   }
 
-  private void read(KnownEntry known, FrameworkHistory frameworks) {
+  private Facts withSubjects(Map<String, Value> ofCase, long before) {
+    if (!hasFurtherSubjects) {
+      return new Facts(ofCase);
+    }
+    Family family =
+        Family.of(
+            journal.stream().filter(entry -> entry.sequence() < before).toList(), Instant.MAX);
+    return reviews.values().stream()
+        .reduce((earlier, later) -> later)
+        .flatMap(review -> frameworks.version(review.version()))
+        .map(framework -> new SubjectFields(framework).withSubjects(ofCase, family))
+        .orElseGet(() -> new Facts(ofCase));
+  }
+
+  /** Returns the facts as they stood when an entry was recorded, with any later corrections. */
+  Facts factsAt(long sequence) {
+    Map<String, Value> then = new HashMap<>();
+    factsByEntry.headMap(sequence, true).values().forEach(then::putAll);
+    return withSubjects(then, sequence);
+  }
+
+  private void read(KnownEntry known) {
     JournalEvent event = known.event();
+    hasFurtherSubjects |= event instanceof FamilyEvent.SubjectRecorded;
     frameworks
         .version(known.entry().metadata().framework())
         .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
@@ -80,7 +110,11 @@ public final class CaseJournalIndex {
 
   /** Records the facts answered by an entry, as interpreted by the version that validated it. */
   private void addFacts(Map<String, Value> newFacts, KnownEntry known) {
+    if (newFacts.isEmpty()) {
+      return;
+    }
     facts.putAll(newFacts);
+    factsByEntry.put(known.sequence(), newFacts);
     newFacts.keySet().forEach(fact -> factSequences.put(fact, known.sequence()));
   }
 

@@ -2,12 +2,15 @@ package org.candour.engine.assessment;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -40,6 +43,8 @@ public final class StepReader {
   private final Prohibitions prohibitions;
 
   private final StepDeadlineBuilder deadlines;
+  private final Function<Facts, StepDeadlineBuilder> deadlinesFor;
+  private final SubjectDuties subjects;
   private final Optional<ReviewEnding> closed;
   private final Map<String, Step> byId;
   private final Map<String, StepStatus> cache = new HashMap<>();
@@ -68,18 +73,23 @@ public final class StepReader {
     this.closed = ended.or(this::recordedEnding);
     this.prohibitions = new Prohibitions(type, index.facts());
     this.byId = type.byId();
-    TimeLimitCalculator calculator =
-        new TimeLimitCalculator(calendar, new AnchorResolver(index, review, calendar, this::of));
-    this.deadlines =
-        new StepDeadlineBuilder(
-            framework,
-            review,
-            calculator,
-            new ExtensionCalculator(type, review, calculator),
-            new LeadTime(type, this::of, calendar),
-            new EscalationDeadlines(review, index.facts(), calendar, about),
-            this::evaluate,
-            about);
+    this.subjects = new SubjectDuties(index, review, this::evaluate);
+    this.deadlinesFor =
+        facts -> {
+          TimeLimitCalculator calculator =
+              new TimeLimitCalculator(
+                  calendar, new AnchorResolver(index, facts, review, calendar, this::of));
+          return new StepDeadlineBuilder(
+              framework,
+              review,
+              calculator,
+              new ExtensionCalculator(type, review, calculator),
+              new LeadTime(type, this::of, calendar),
+              new EscalationDeadlines(review, index.facts(), calendar, about),
+              criterion -> evaluate(criterion, facts),
+              about);
+        };
+    this.deadlines = deadlinesFor.apply(index.facts());
   }
 
   /**
@@ -91,8 +101,41 @@ public final class StepReader {
         withRecurrencesEnded(type.steps().stream().map(s -> of(s.id())).toList());
     return states.stream()
         .map(this::keepingOwedReturns)
+        .map(this::forEachSubject)
         .map(s -> s.withDeadlines(dueOf(s)).plannedFor(planned(s)))
         .toList();
+  }
+
+  /** Reopens a notice for a subject whom it did not cover. No other step waits for that. */
+  private StepStatus forEachSubject(StepStatus status) {
+    Step step = status.step();
+    if (status.state() == State.NOT_ASKED || !index.facts().hasSeveralSubjects()) {
+      return status;
+    }
+    boolean again =
+        status.state() == State.MET
+            && subjects.isOwedAgain(step)
+            && closed.map(ending -> ending.stillAllows(step)).orElse(true);
+    return (again ? StepStatus.withoutDetails(step, State.OPEN, List.of()) : status)
+        .about(subjects.about(step));
+  }
+
+  /** A step about several people is due by the dates of the one for whom it is most urgent. */
+  private List<StepDeadline> ownDeadlines(StepStatus status) {
+    if (status.subjects().isEmpty()) {
+      return deadlines.of(status);
+    }
+    Map<String, Facts> people = index.facts().bySubject();
+    return status.subjects().stream()
+        .map(subject -> deadlinesFor.apply(people.getOrDefault(subject, index.facts())).of(status))
+        .min(
+            Comparator.comparing(
+                due ->
+                    due.stream()
+                        .flatMap(deadline -> deadline.dueBefore().stream())
+                        .min(Comparator.naturalOrder())
+                        .orElse(Instant.MAX)))
+        .orElseThrow();
   }
 
   /**
@@ -177,7 +220,7 @@ public final class StepReader {
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<StepDeadline> dueOf(StepStatus status) {
     List<StepDeadline> ofItems = items.deadlines(status);
-    List<StepDeadline> due = ofItems.isEmpty() ? deadlines.of(status) : ofItems;
+    List<StepDeadline> due = ofItems.isEmpty() ? ownDeadlines(status) : ofItems;
     return status.overtaken()
         ? overtakingDecision(status.step())
             .flatMap(StepStatus::met)
@@ -362,7 +405,7 @@ public final class StepReader {
       return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
     if (!hasItsActions && step.guard().onlyWhen().isPresent()) {
-      Finding finding = evaluate(step.guard().onlyWhen().get());
+      Finding finding = evaluate(step.guard().onlyWhen().get(), index.facts());
       if (finding.answer() == Answer.NO) {
         return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
       }
@@ -390,7 +433,7 @@ public final class StepReader {
   }
 
   /** Evaluates a criterion against the case's facts and the outcomes of the steps it refers to. */
-  private Finding evaluate(Criterion criterion) {
+  private Finding evaluate(Criterion criterion, Facts facts) {
     Map<String, Value> outcomes = new HashMap<>();
     criterion
         .steps()
@@ -409,7 +452,7 @@ public final class StepReader {
         .forEach(
             figure ->
                 outcomes.put(figure.fact(), new FigureReader(index, review.id()).valueOf(figure)));
-    return criterion.evaluate(outcomes.isEmpty() ? index.facts() : index.facts().with(outcomes));
+    return criterion.evaluate(outcomes.isEmpty() ? facts : facts.with(outcomes));
   }
 
   private void endorsable(Step.Endorsement step, List<Reason> waits) {

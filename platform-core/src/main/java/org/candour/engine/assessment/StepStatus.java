@@ -31,12 +31,23 @@ public record StepStatus(
     }
   }
 
-  /** A step's deadlines and its latest planned date. */
-  public record Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
+  /**
+   * A step's deadlines and its latest planned date.
+   *
+   * @param subjects the member ids of those whom it is about, if it depends on the facts of a
+   *     person and the case has several subjects
+   */
+  public record Schedule(
+      List<StepDeadline> due, Optional<EventTime> planned, List<String> subjects) {
     static final Schedule NONE = new Schedule(List.of(), Optional.empty());
 
     public Schedule {
       due = List.copyOf(due);
+      subjects = List.copyOf(subjects);
+    }
+
+    public Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
+      this(due, planned, List.of());
     }
   }
 
@@ -102,6 +113,14 @@ public record StepStatus(
 
   public List<StepDeadline> due() {
     return schedule.due();
+  }
+
+  public List<String> subjects() {
+    return schedule.subjects();
+  }
+
+  StepStatus about(List<String> subjects) {
+    return with(new Schedule(due(), planned(), subjects));
   }
 
   public Optional<EventTime> planned() {
@@ -272,7 +291,7 @@ public record StepStatus(
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
-    return with(new Schedule(stepDeadlines, planned()));
+    return with(new Schedule(stepDeadlines, planned(), subjects()));
   }
 
   StepStatus metAt(EventTime when) {
@@ -280,7 +299,7 @@ public record StepStatus(
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
-    return with(new Schedule(due(), day));
+    return with(new Schedule(due(), day, subjects()));
   }
 
   StepStatus withState(State other) {

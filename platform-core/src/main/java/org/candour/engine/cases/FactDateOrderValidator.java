@@ -50,11 +50,20 @@ public final class FactDateOrderValidator {
     }
     Map<String, Value> all = new HashMap<>(context.assessment().facts().values());
     all.putAll(newFacts);
-    Facts facts = new Facts(all);
-    constraintsOf(context.framework())
-        .filter(order -> newFacts.keySet().stream().anyMatch(order::involves))
+    validate(context.framework(), new Facts(all), newFacts.keySet(), context, result);
+  }
+
+  /** Validates the dates of one subject, of which some have just been given. */
+  static void validate(
+      Framework framework,
+      Facts facts,
+      Set<String> given,
+      CaseContext context,
+      ValidationResult result) {
+    constraintsOf(framework)
+        .filter(order -> given.stream().anyMatch(order::involves))
         .filter(order -> order.isViolatedBy(facts))
-        .forEach(order -> reportViolation(order, newFacts.keySet(), context, result));
+        .forEach(order -> reportViolation(order, given, context, result));
   }
 
   private static void reportViolation(

@@ -49,6 +49,10 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
               + " people. Remove a person before you add another.");
     } else if (!added && family.member(event.member()).isEmpty()) {
       refuse(MEMBER, "This person is not in the family. They may have been removed.");
+    } else if (event instanceof FamilyEvent.SubjectRecorded
+        || event instanceof FamilyEvent.SubjectWithdrawn) {
+      new SubjectValidator(context, family, result)
+          .validate(event, family.member(event.member()).orElseThrow());
     } else if (event instanceof FamilyEvent.RelativeRemoved) {
       if (event.member().equals(Family.SUBJECT)) {
         refuse(MEMBER, "The subject of the review cannot be removed.");

@@ -85,7 +85,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     Optional.of(known)));
       }
     }
-    Family family = Family.of(journal, Instant.MAX);
+    Family family = Family.of(journal, Instant.MAX).withDeathsOfSubjects();
     List<Contact> people = new ArrayList<>();
     listedAt.forEach(
         (id, sequence) ->

@@ -24,10 +24,17 @@ import org.candour.domain.journal.JournalEntry;
  * The subject of a case with their family and household.
  *
  * @param relatives everyone but the subject, in the order they were added
+ * @param furtherSubjects the facts of the relatives who are also subjects, by member id
  */
-public record Family(FamilyMember subject, List<FamilyMember> relatives) {
+public record Family(
+    FamilyMember subject,
+    List<FamilyMember> relatives,
+    Map<String, Map<String, Value>> furtherSubjects) {
   /** The member id of the subject. */
-  public static final String SUBJECT = "subject";
+  public static final String SUBJECT = Facts.FIRST_SUBJECT;
+
+  /** The most subjects in one case, including the first. */
+  public static final int MAX_SUBJECTS = 26;
 
   /** The most relatives in one case. */
   public static final int MAX_RELATIVES = 60;
@@ -36,6 +43,12 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
 
   public Family {
     relatives = List.copyOf(relatives);
+    furtherSubjects = Map.copyOf(furtherSubjects);
+  }
+
+  /** Creates a family with one subject. */
+  public Family(FamilyMember subject, List<FamilyMember> relatives) {
+    this(subject, relatives, Map.of());
   }
 
   /** Returns the id of the nth relative added to a case, counting from 1. */
@@ -70,24 +83,32 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     }
     return new Family(
         family.subject,
-        family.relatives.stream().filter(relative -> !relative.details().isEmpty()).toList());
+        family.relatives.stream().filter(relative -> !relative.details().isEmpty()).toList(),
+        family.furtherSubjects);
   }
 
   /** Returns the family with one event applied. */
   public Family after(FamilyEvent event) {
     if (event.member().equals(SUBJECT)) {
-      return new Family(subject.with(event.answers()), relatives);
+      return new Family(subject.with(event.answers()), relatives, furtherSubjects);
     }
+    Map<String, Map<String, Value>> subjects = new HashMap<>(furtherSubjects);
     List<FamilyMember> changed = new ArrayList<>(relatives);
     if (event instanceof FamilyEvent.RelativeAdded) {
       changed.add(new FamilyMember(event.member(), event.answers()));
+    } else if (event instanceof FamilyEvent.SubjectRecorded) {
+      subjects.merge(
+          event.member(), event.answers(), (old, more) -> new Facts(old).with(more).values());
+    } else if (event instanceof FamilyEvent.SubjectWithdrawn) {
+      subjects.remove(event.member());
     } else if (event instanceof FamilyEvent.RelativeRemoved) {
+      subjects.remove(event.member());
       changed.removeIf(each -> each.id().equals(event.member()));
     } else {
       changed.replaceAll(
           each -> each.id().equals(event.member()) ? each.with(event.answers()) : each);
     }
-    return new Family(subject, changed);
+    return new Family(subject, changed, subjects);
   }
 
   /** Whether a fact says that the subject has died. */
@@ -95,7 +116,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     return value.equals(new Value.YesNo(true)) && DIED_FACT.matcher(fact).matches();
   }
 
-  /** Returns a copy whose subject also has the details that the case's facts hold. */
+  /** Returns a copy whose subjects also have the details that the case's facts hold. */
   public Family withFacts(Facts facts, Framework framework) {
     Map<String, Value> known = new HashMap<>();
     List<String> names = CaseSubject.of(facts).names();
@@ -107,7 +128,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     }
     CaseSubject.dateOfBirth(facts).ifPresent(born -> known.put(FamilyFields.BORN, born));
     known.put(FamilyFields.DIED_ON, facts.of(FamilyFields.DIED_ON));
-    if (facts.values().keySet().stream().anyMatch(id -> indicatesDeath(id, facts.of(id)))) {
+    if (saysDied(facts)) {
       known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
     }
     for (Field detail : FamilyFields.ofSubject()) {
@@ -117,7 +138,60 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
                   detailFrom(fact, facts.of(fact.id()), detail)
                       .ifPresent(value -> known.put(detail.id(), value)));
     }
-    return new Family(subject.with(known), relatives);
+    List<FamilyMember> all = new ArrayList<>(relatives);
+    facts
+        .others()
+        .forEach(
+            (id, own) -> {
+              if (member(id).isEmpty()) {
+                // A reader who may not see the family still knows who each subject is.
+                Map<String, Value> identity = new HashMap<>(own);
+                identity
+                    .keySet()
+                    .retainAll(
+                        Set.of(FamilyFields.NAME, FamilyFields.OTHER_NAMES, FamilyFields.BORN));
+                all.add(new FamilyMember(id, identity));
+              }
+            });
+    return new Family(subject.with(known), all, facts.others()).withDeathsOfSubjects();
+  }
+
+  /** Returns a copy in which each further subject whose facts say so has died. */
+  public Family withDeathsOfSubjects() {
+    return new Family(subject, relatives.stream().map(this::withDeath).toList(), furtherSubjects);
+  }
+
+  private FamilyMember withDeath(FamilyMember relative) {
+    Facts own = new Facts(furtherSubjects.getOrDefault(relative.id(), Map.of()));
+    if (!saysDied(own)) {
+      return relative;
+    }
+    return relative.with(
+        Map.of(
+            FamilyFields.STATUS,
+            new Value.Choice(FamilyFields.DIED),
+            FamilyFields.DIED_ON,
+            relative.diedOn().orElse(own.of(FamilyFields.DIED_ON))));
+  }
+
+  /** Whether one subject's facts say that they have died. */
+  public static boolean saysDied(Facts facts) {
+    return facts.values().keySet().stream().anyMatch(id -> indicatesDeath(id, facts.of(id)));
+  }
+
+  /** Whether this fact asks if the subject has died. */
+  public static boolean asksAboutDeath(String fact) {
+    return DIED_FACT.matcher(fact).matches();
+  }
+
+  /** Returns every subject, the first one first. */
+  public List<FamilyMember> subjects() {
+    return members().stream().filter(this::isAnySubject).toList();
+  }
+
+  /** Whether a member is the first subject or a further one. */
+  public boolean isAnySubject(FamilyMember member) {
+    return member.isSubject() || furtherSubjects.containsKey(member.id());
   }
 
   /**
@@ -199,7 +273,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     return toSubject(member)
         .map(Relationship::label)
         .or(() -> member.links().stream().flatMap(link -> describe(link).stream()).findFirst())
-        .orElse("Relationship not known");
+        .orElse(isAnySubject(member) ? "Subject of review" : "Relationship not known");
   }
 
   /** Describes each recorded relationship, such as "Leanne Hartwell’s former partner". */

@@ -81,7 +81,8 @@ public final class CaseSummariser {
         assessment.plan().actions().stream()
             .filter(action -> action.review().equals(review.review()))
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
-            .toList());
+            .toList(),
+        assessment.facts().others().size());
   }
 
   private static ReviewSummary.Decision decision(ReviewOutcome outcome) {

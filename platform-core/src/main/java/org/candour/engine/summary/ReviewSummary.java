@@ -20,6 +20,7 @@ import org.candour.engine.progress.FirstLimit;
  * @param ended always present if it is imported
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed
+ * @param furtherSubjects how many people its case is about, besides the first
  */
 public record ReviewSummary(
     String subject,
@@ -37,10 +38,49 @@ public record ReviewSummary(
     Optional<LocalDate> ended,
     Optional<Position> position,
     List<RecommendationSummary> recommendations,
-    List<ActionSummary> actions) {
+    List<ActionSummary> actions,
+    int furtherSubjects) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
+  }
+
+  /** Creates the summary of a review about one person. */
+  public ReviewSummary(
+      String subject,
+      String reference,
+      String review,
+      Kind kind,
+      String type,
+      String typeName,
+      String concept,
+      LocalDate received,
+      Optional<Decision> decision,
+      Optional<FirstLimit> limit,
+      Optional<LocalDate> signedOff,
+      Optional<LocalDate> published,
+      Optional<LocalDate> ended,
+      Optional<Position> position,
+      List<RecommendationSummary> recommendations,
+      List<ActionSummary> actions) {
+    this(
+        subject,
+        reference,
+        review,
+        kind,
+        type,
+        typeName,
+        concept,
+        received,
+        decision,
+        limit,
+        signedOff,
+        published,
+        ended,
+        position,
+        recommendations,
+        actions,
+        0);
   }
 
   /** Where a summary comes from. */
@@ -116,7 +156,8 @@ public record ReviewSummary(
         ended,
         position,
         recommendations,
-        actions);
+        actions,
+        furtherSubjects);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -147,6 +188,7 @@ public record ReviewSummary(
             ended.filter(reached),
             position.filter(now -> reached.test(now.since())),
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
-            actions.stream().flatMap(each -> each.asAt(day).stream()).toList()));
+            actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
+            furtherSubjects));
   }
 }

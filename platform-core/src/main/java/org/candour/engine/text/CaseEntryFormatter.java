@@ -134,7 +134,8 @@ public record CaseEntryFormatter(
 
   /** Returns the fields that an entry answers, in the order they were asked. */
   public List<Field> fields(JournalEntry entry) {
-    if (entry.event() instanceof FamilyEvent event) {
+    if (entry.event() instanceof FamilyEvent event
+        && !(event instanceof FamilyEvent.SubjectRecorded)) {
       return FamilyEntryFormatter.fields(event, history);
     }
     Map<String, Value> values = entry.event().answers();

@@ -19,14 +19,24 @@ final class FamilyEntryFormatter {
     }
     Family family = Family.includingRemoved(history);
     return EntryText.of(
-        event instanceof FamilyEvent.RelativeRemoved
-            ? "Family member removed"
-            : "Family member’s details changed",
+        title(event),
         family
             .member(event.member())
             .map(member -> family.nameWithRelationship(member) + ".")
             .stream()
             .toArray(String[]::new));
+  }
+
+  private static String title(FamilyEvent event) {
+    if (event instanceof FamilyEvent.SubjectRecorded) {
+      return "Further subject recorded";
+    }
+    if (event instanceof FamilyEvent.SubjectWithdrawn) {
+      return "Further subject withdrawn";
+    }
+    return event instanceof FamilyEvent.RelativeRemoved
+        ? "Family member removed"
+        : "Family member’s details changed";
   }
 
   static List<Field> fields(FamilyEvent event, List<JournalEntry> history) {

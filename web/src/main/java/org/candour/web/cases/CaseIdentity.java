@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
@@ -29,6 +30,8 @@ import org.candour.engine.progress.ReviewProgress;
  */
 public record CaseIdentity(String name, List<Detail> details, boolean matter) {
   private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
+
+  private static final int MOST_SUBJECTS_SHOWN = 3;
 
   /** One labelled value in the banner. */
   public record Detail(String label, String value) {}
@@ -62,16 +65,14 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
 
   private static CaseIdentity ofCase(CaseView view) {
     Facts facts = view.assessment().facts();
+    if (facts.hasSeveralSubjects()) {
+      return ofSeveral(view);
+    }
     CaseSubject subject = CaseSubject.of(facts);
     List<Detail> details = new ArrayList<>();
     add(details, "Also known as", subject.names().stream().skip(1), ", ");
     add(details, "Date of birth", subject.born().map(born -> born + age(view)).stream(), "");
-    add(details, "Reference", Stream.of(view.reference()), "");
-    add(
-        details,
-        "Type",
-        view.assessment().reviews().stream().map(review -> phaseOrType(review, view)).distinct(),
-        "; ");
+    addReview(details, view);
     add(
         details,
         "Incident",
@@ -81,6 +82,28 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
         ", ");
     return new CaseIdentity(
         subject.names().stream().findFirst().orElse(view.title()), details, false);
+  }
+
+  private static CaseIdentity ofSeveral(CaseView view) {
+    List<SubjectView> subjects = SubjectView.all(view);
+    List<Detail> details = new ArrayList<>();
+    if (subjects.size() <= MOST_SUBJECTS_SHOWN) {
+      subjects.forEach(subject -> details.add(new Detail(subject.name(), subject.summary())));
+    } else {
+      details.add(new Detail("Subjects", subjects.size() + " people, listed in the case details"));
+    }
+    addReview(details, view);
+    String names = CaseSubject.of(view.assessment().facts()).label();
+    return new CaseIdentity(names.isEmpty() ? view.title() : names, details, false);
+  }
+
+  private static void addReview(List<Detail> details, CaseView view) {
+    add(details, "Reference", Stream.of(view.reference()), "");
+    add(
+        details,
+        "Type",
+        view.assessment().reviews().stream().map(review -> phaseOrType(review, view)).distinct(),
+        "; ");
   }
 
   private static void add(List<Detail> details, String label, Stream<String> parts, String glue) {

@@ -1,17 +1,44 @@
 package org.candour.web.cases;
 
 import java.util.List;
+import java.util.Map;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.FamilyPermissions;
+import org.candour.application.cases.family.SubjectView;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.engine.family.SubjectFields;
+import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
 /**
  * View model of a case's known facts and the results of its reviews' tests.
  *
+ * @param subjects each subject; none if there is only one
  * @param change the URL for updating the facts; empty if they cannot be changed
  */
 public record KnownFactsPage(
-    CaseHeader head, List<AnswerLine> facts, String change, List<Tested> reviews) {
+    CaseHeader head,
+    List<AnswerLine> facts,
+    String change,
+    List<Tested> reviews,
+    List<Subject> subjects) {
+  /**
+   * One of several subjects.
+   *
+   * @param facts their own facts, where those are not the first subject's
+   * @param duties the outstanding tasks that are about them
+   * @param change the URL for changing their facts; empty if there is none
+   */
+  public record Subject(
+      String name,
+      String summary,
+      List<AnswerLine> facts,
+      List<String> duties,
+      String change,
+      List<Tested> reviews) {}
+
   /** The test results of one review. */
   public record Tested(String type, List<TestView> tests) {}
 
@@ -22,16 +49,44 @@ public record KnownFactsPage(
         view.framework().facts().values().stream()
             .filter(field -> view.assessment().facts().recordedValue(field.id()).isPresent())
             .toList();
+    List<SubjectView> subjects = SubjectView.all(view);
+    boolean several = subjects.size() > 1;
     return new KnownFactsPage(
         head,
         AnswerLine.of(fields, view.assessment().facts().values()),
         view.assessment().mistake().isEmpty() && !view.isLimited() ? head.base() + "/facts" : "",
-        view.assessment().reviews().stream()
-            .filter(review -> !review.tests().isEmpty())
-            .map(
-                review ->
-                    new Tested(
-                        review.type().name(), review.tests().stream().map(TestView::of).toList()))
-            .toList());
+        several ? List.of() : tested(view, subjects.get(0)),
+        several
+            ? subjects.stream().map(subject -> subject(view, subject, head)).toList()
+            : List.of());
+  }
+
+  private static Subject subject(CaseView view, SubjectView subject, CaseHeader head) {
+    String member = subject.member().id();
+    Map<String, Value> own = view.assessment().facts().others().getOrDefault(member, Map.of());
+    List<Field> fields =
+        new SubjectFields(view.framework())
+            .all().stream()
+                .filter(field -> !(new Facts(own).of(field.id()) instanceof Value.NotKnown))
+                .toList();
+    boolean changes = FamilyPermissions.canChange(view) && !subject.member().isSubject();
+    return new Subject(
+        subject.name(),
+        subject.summary(),
+        AnswerLine.of(fields, own),
+        subject.duties(view).stream().map(duty -> duty.step().taskName()).toList(),
+        changes ? head.base() + Urls.of("family", "members", member, "subject") : "",
+        tested(view, subject));
+  }
+
+  private static List<Tested> tested(CaseView view, SubjectView subject) {
+    return view.assessment().reviews().stream()
+        .filter(review -> !review.tests().isEmpty())
+        .map(
+            review ->
+                new Tested(
+                    review.type().name(),
+                    subject.tests(review).stream().map(TestView::of).toList()))
+        .toList();
   }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -47,7 +48,8 @@ public record StepRow(
     return new StepRow(
         status.state() == StepStatus.State.WITH_LADDER
             ? "Settle the disagreement: " + status.step().name()
-            : status.step().taskName(),
+            : status.step().taskName()
+                + SubjectView.about(status, view).map(". "::concat).orElse(""),
         actions.url().orElse(""),
         owner(view, status, open),
         first.map(DeadlineView::day).orElse(""),

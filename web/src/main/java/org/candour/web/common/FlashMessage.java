@@ -152,6 +152,10 @@ public enum FlashMessage {
       "Saved. Text that this case has already shared may identify someone in the family. Findings with such text are withheld until you check them. Go to “Shared text to check” on Home."),
   FAMILY_CHANGED("The details have been changed."),
   RELATIVE_REMOVED("The person has been removed from the family."),
+  SUBJECT_ADDED(
+      "This person is now a subject of the review. Any agencies already asked will be told to search their records again."),
+  SUBJECT_WITHDRAWN(
+      "This person is no longer a subject of the review. They are still in the family."),
   RETURN_SAVED("Your draft has been saved. Only your agency can see it until you send it."),
   CHRONOLOGY("The chronology has been saved. Only your agency can see it until you send it."),
   RETURN_SENT("Your return has been sent."),

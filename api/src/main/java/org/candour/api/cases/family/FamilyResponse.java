@@ -3,6 +3,7 @@ package org.candour.api.cases.family;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.api.cases.FactResponse;
+import org.candour.api.cases.SubjectResponse;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Genogram;
@@ -12,7 +13,8 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 
 /** The family and household of a case's subject, as far as the caller may see them. */
-public record FamilyResponse(Member subject, List<Member> relatives, List<Omission> notDrawn)
+public record FamilyResponse(
+    Member subject, List<Member> relatives, List<Omission> notDrawn, List<SubjectResponse> subjects)
     implements JsonResponse {
   /**
    * One person.
@@ -32,7 +34,8 @@ public record FamilyResponse(Member subject, List<Member> relatives, List<Omissi
         family.relatives().stream().map(relative -> member(family, relative)).toList(),
         Genogram.of(view).map(Genogram::omissions).orElse(List.of()).stream()
             .map(omission -> new Omission(omission.member().id(), omission.reason()))
-            .toList());
+            .toList(),
+        SubjectResponse.all(view));
   }
 
   private static Member member(Family family, FamilyMember member) {

@@ -177,6 +177,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   FamilyEvent.RelativeRemoved.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  FamilyEvent.SubjectRecorded.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  FamilyEvent.SubjectWithdrawn.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
                   LearningEvent.FindingRecorded.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(

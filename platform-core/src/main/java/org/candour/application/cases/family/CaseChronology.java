@@ -94,7 +94,9 @@ public record CaseChronology(
     }
     Facts facts = view.assessment().facts();
     return new CaseChronology(
-        view.family().subject().firstName().orElse("the subject"),
+        facts.hasSeveralSubjects()
+            ? "a subject"
+            : view.family().subject().firstName().orElse("the subject"),
         view.assessment().all().stream()
             .flatMap(review -> review.type().questions())
             .anyMatch(CaseChronology::isChronology),

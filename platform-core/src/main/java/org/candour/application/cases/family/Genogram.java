@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.document.drawing.Drawing;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
@@ -63,7 +64,12 @@ public record Genogram(Drawing drawing, List<Omission> omissions) {
             .collect(
                 Collectors.joining(
                     ", ",
-                    "Genogram of " + family.subject().name().orElse("the subject") + ": ",
+                    "Genogram of "
+                        + Sentence.and(
+                            family.subjects().stream()
+                                .map(subject -> subject.name().orElse("the subject"))
+                                .toList())
+                        + ": ",
                     "."));
     return new Genogram(new GenogramPainter(family, tree, today).paint(description), omissions);
   }

@@ -196,10 +196,10 @@ final class GenogramPainter {
     int x = x(member.id());
     int y = y(member.id());
     Symbol symbol = symbolOf(member);
-    String fill = member.isSubject() ? NAVY : WHITE;
-    String ink = member.isSubject() ? WHITE : INK;
+    String fill = family.isAnySubject(member) ? NAVY : WHITE;
+    String ink = family.isAnySubject(member) ? WHITE : INK;
     used.add(symbol);
-    if (member.isSubject()) {
+    if (family.isAnySubject(member)) {
       shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE + 4, WHITE, NAVY));
       shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE - 1, NAVY, Drawing.NONE));
     } else {

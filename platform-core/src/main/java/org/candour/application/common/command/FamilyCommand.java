@@ -20,4 +20,14 @@ public sealed interface FamilyCommand extends CaseCommand {
   @Stored("RemoveRelative")
   @CommandLabel("Remove a family member")
   record RemoveRelative(String member) implements FamilyCommand {}
+
+  /** Makes a relative a subject of the review, or changes the given facts of one who is. */
+  @Stored("RecordSubject")
+  @CommandLabel("Record a further subject")
+  record RecordSubject(String member, Map<String, Value> facts) implements FamilyCommand {}
+
+  /** Corrects the record: this relative is not a subject of the review. */
+  @Stored("WithdrawSubject")
+  @CommandLabel("Withdraw a further subject")
+  record WithdrawSubject(String member) implements FamilyCommand {}
 }

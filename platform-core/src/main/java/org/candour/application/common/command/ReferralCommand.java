@@ -2,6 +2,7 @@ package org.candour.application.common.command;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -29,15 +30,28 @@ public sealed interface ReferralCommand extends Command {
    *
    * @param subject further details of the subject
    * @param relatives the details of each relative, who may be related to those before them
+   * @param subjects the facts of the relatives who are also subjects, by their index in that list
    */
   @Stored
-  record ReferredFamily(Map<String, Value> subject, List<Map<String, Value>> relatives) {
+  record ReferredFamily(
+      Map<String, Value> subject,
+      List<Map<String, Value>> relatives,
+      Map<Integer, Map<String, Value>> subjects) {
+    public ReferredFamily {
+      subjects = Objects.requireNonNullElse(subjects, Map.of());
+    }
+
+    /** Returns a copy in which these relatives are also subjects. */
+    public ReferredFamily withSubjects(Map<Integer, Map<String, Value>> further) {
+      return new ReferredFamily(subject, relatives, further);
+    }
+
     /** Returns the family, or empty if nothing was given. */
     public static Optional<ReferredFamily> of(
         Map<String, Value> subject, List<Map<String, Value>> relatives) {
       return subject.isEmpty() && relatives.isEmpty()
           ? Optional.empty()
-          : Optional.of(new ReferredFamily(subject, relatives));
+          : Optional.of(new ReferredFamily(subject, relatives, Map.of()));
     }
   }
 }

@@ -14,6 +14,7 @@ import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
@@ -130,11 +131,11 @@ public final class DisclosureCheck {
             return CaseIdentifiers.none();
           }
           VisibleCase visible = Engine.visibleTo(loaded.caseFile(), loaded.assessment(), person);
-          return request
-              .data()
-              .cases()
-              .identifiersIn(row, visible.journal())
-              .with(visible.assessment().facts().values());
+          CaseIdentifiers known = request.data().cases().identifiersIn(row, visible.journal());
+          for (Facts subject : visible.assessment().facts().bySubject().values()) {
+            known = known.with(subject.values());
+          }
+          return known;
         });
   }
 }

@@ -136,6 +136,7 @@ public final class JournalFormat {
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
+            .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .build();
@@ -265,6 +266,12 @@ public final class JournalFormat {
   interface ReferMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<ReferralCommand.ReferredFamily> family();
+  }
+
+  /** Omits absent subjects, to match requests serialised before the field existed. */
+  interface ReferredFamilyMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<Integer, Map<String, Value>> subjects();
   }
 
   private abstract static class PersonIdMixin {

@@ -9,6 +9,7 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.DisclosureEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -26,6 +27,8 @@ public final class RollingUpgrade {
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
       Set.of(
           DisclosureEvent.MatchesConfirmed.class,
+          FamilyEvent.SubjectRecorded.class,
+          FamilyEvent.SubjectWithdrawn.class,
           BusinessEvent.MeetingSubmitted.class,
           ReportEvent.ReportRedirected.class,
           AccessEvent.InviteeJoined.class,

@@ -2,6 +2,7 @@ package org.candour.application.messaging.mail;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -9,8 +10,10 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -103,11 +106,17 @@ public final class ReturnNotifier {
           .map(proposal -> proposal.entry().metadata().by().person());
     }
     boolean changesFacts =
-        event instanceof CorrectionEvent.Corrected || event instanceof ReviewEvent.FactsRecorded;
+        event instanceof CorrectionEvent.Corrected
+            || event instanceof ReviewEvent.FactsRecorded
+            || event instanceof FamilyEvent.FamilyMemberChanged
+            || event instanceof FamilyEvent.SubjectRecorded;
     return changesFacts ? searchedWithWrongDetails(context, update, entry) : Stream.empty();
   }
 
-  /** The people of every agency that was asked, if this entry replaced a name or date of birth. */
+  /**
+   * The people of every agency that was asked, if this entry added a subject or replaced the name
+   * or date of birth of one.
+   */
   private static Stream<PersonId> searchedWithWrongDetails(
       CommandContext context, UpdatedCase update, JournalEntry entry) {
     List<String> asked =
@@ -131,16 +140,26 @@ public final class ReturnNotifier {
 
   private static boolean replacesIdentity(
       CommandContext context, UpdatedCase update, long sequence) {
-    CaseSubject before = subjectAt(context, update, sequence - 1);
-    CaseSubject after = subjectAt(context, update, sequence);
+    Map<String, Facts> before = subjectsAt(context, update, sequence - 1);
+    return subjectsAt(context, update, sequence).entrySet().stream()
+        .anyMatch(
+            subject -> {
+              Facts earlier = before.get(subject.getKey());
+              return earlier == null
+                  || differs(CaseSubject.of(earlier), CaseSubject.of(subject.getValue()));
+            });
+  }
+
+  private static boolean differs(CaseSubject before, CaseSubject after) {
     return !after.names().containsAll(before.names())
         || (before.born().isPresent() && !before.born().equals(after.born()));
   }
 
-  private static CaseSubject subjectAt(CommandContext context, UpdatedCase update, long sequence) {
+  private static Map<String, Facts> subjectsAt(
+      CommandContext context, UpdatedCase update, long sequence) {
     CaseFile then =
         context.data().asCaseFile(update.caseId(), update.journal().subList(0, (int) sequence));
-    return CaseSubject.of(new CaseJournalIndex(Instant.MAX, then).facts());
+    return new CaseJournalIndex(Instant.MAX, then).facts().bySubject();
   }
 
   private static Optional<ContactConflict> conflictOf(
@@ -194,14 +213,17 @@ public final class ReturnNotifier {
                           + ", and can no longer send its return.",
                       MailItem.Link.to("Name another contact", "cases", reference, "returns")));
     }
+    boolean added = entry.event() instanceof FamilyEvent.SubjectRecorded;
     return Optional.of(
         MailItem.of(
             MailKind.YOURS,
             "Action needed: Search your records again (" + reference + ")",
-            "We have corrected the name or date of birth in our information request for case "
+            (added ? "We have added a person to" : "We have corrected the name or date of birth in")
+                + " our information request for case "
                 + reference
                 + ". Please search your records again, even if you have sent a return or a nil return.",
-            MailItem.Link.to("See the corrected details", "cases", reference),
+            MailItem.Link.to(
+                added ? "See who it is about" : "See the corrected details", "cases", reference),
             "If this changes your reply, please tell us straight away."));
   }
 

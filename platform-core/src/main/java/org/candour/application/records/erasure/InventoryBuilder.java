@@ -37,6 +37,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -49,6 +50,8 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
@@ -90,6 +93,7 @@ record InventoryBuilder(RequestContext request) {
                 field ->
                     formatter.title(shown)
                         + agencyOf(shown)
+                        + subjectOf(shown, view.family())
                         + ": "
                         + labels.getOrDefault(field, field)));
       }
@@ -382,6 +386,16 @@ record InventoryBuilder(RequestContext request) {
   /** Turns "other-business" into "Other business". */
   private static String humanise(String id) {
     return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
+  }
+
+  /** Tells one subject's details from another's, without naming them. */
+  private static String subjectOf(JournalEntry entry, Family family) {
+    List<String> subjects = family.subjects().stream().map(FamilyMember::id).toList();
+    return entry.event() instanceof FamilyEvent event
+            && subjects.size() > 1
+            && subjects.contains(event.member())
+        ? " (subject " + (subjects.indexOf(event.member()) + 1) + ")"
+        : "";
   }
 
   /** Tells one agency's return from another's. */

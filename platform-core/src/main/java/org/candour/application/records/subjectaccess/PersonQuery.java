@@ -89,14 +89,22 @@ public final class PersonQuery {
   }
 
   /** Whether a case is about a person of this name, with no different date of birth. */
-  boolean isSubject(CaseSubject subject) {
+  boolean isSubject(CaseSubject subjects) {
+    return subjects.everyone().stream().anyMatch(this::isPerson);
+  }
+
+  private boolean isPerson(CaseSubject subject) {
     boolean bornOtherwise =
         born.isPresent() && subject.born().filter(date -> !matches(date)).isPresent();
     return !bornOtherwise && subject.names().stream().anyMatch(this::matches);
   }
 
   /** Whether the subject of a case has this date of birth, or a name one letter away. */
-  boolean resembles(CaseSubject subject) {
+  boolean resembles(CaseSubject subjects) {
+    return subjects.everyone().stream().anyMatch(this::resemblesPerson);
+  }
+
+  private boolean resemblesPerson(CaseSubject subject) {
     return subject.born().filter(this::matches).isPresent()
         || names.stream().anyMatch(name -> subject.matchesNameFuzzily(name.words()));
   }

@@ -79,6 +79,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
         (bars.stream().anyMatch(bar -> bar.target().isPresent())
                 ? "A dashed line marks each review’s own target."
                 : "No target is set.")
+            + counting.people(live, "under way").map(" "::concat).orElse("")
             + (open.size() > MAX_BARS
                 ? " The " + MAX_BARS + " oldest are drawn, and the table has the rest."
                 : "")

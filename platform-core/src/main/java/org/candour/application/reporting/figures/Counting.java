@@ -2,12 +2,15 @@ package org.candour.application.reporting.figures;
 
 import java.time.Month;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
 
 /**
@@ -87,5 +90,31 @@ public record Counting(
         .filter(SmallNumbers::isSmall)
         .findFirst()
         .orElse(group.size());
+  }
+
+  /**
+   * Says how many people some reviews are about, if any has several subjects. It is empty if the
+   * difference from the number of reviews is a small number that the reader may not know.
+   *
+   * @param which describes the reviews, such as "received"
+   */
+  public Optional<String> people(List<CountedRow> group, String which) {
+    Map<String, Integer> furtherByCase = new HashMap<>();
+    group.forEach(row -> furtherByCase.put(row.review().subject(), row.review().furtherSubjects()));
+    int further = furtherByCase.values().stream().mapToInt(Integer::intValue).sum();
+    long cases = furtherByCase.values().stream().filter(number -> number > 0).count();
+    if (further == 0
+        || (!isExact()
+            && (SmallNumbers.isSmall(cases) || hasFewUnopened() || count(group).withheld()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Plural.count(group.size(), "review")
+            + " "
+            + which
+            + (group.size() == 1 ? " is" : " are")
+            + " about "
+            + (furtherByCase.size() + further)
+            + " people.");
   }
 }

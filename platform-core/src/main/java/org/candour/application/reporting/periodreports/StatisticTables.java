@@ -75,7 +75,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         List.of("Received", "Closed", "Open at the end"),
         List.of(referred, ended, open),
         counts,
-        "");
+        counts.get(0).withheld() ? "" : counting.people(referred, "received").orElse(""));
   }
 
   ReportTable decisions() {

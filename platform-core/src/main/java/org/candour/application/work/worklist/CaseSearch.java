@@ -87,15 +87,19 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
   /** All cases about a person who seems to be this one, then those that share a family member. */
   List<ListRows.CaseRow> about(CaseSubject person, List<CaseSubject> relatives) {
     List<CaseSubject> family =
-        Stream.concat(Stream.of(person), relatives.stream())
+        Stream.concat(person.everyone().stream(), relatives.stream())
             .filter(each -> !each.names().isEmpty() && RelativeSearch.isDistinctive(each))
             .toList();
-    if (person.names().isEmpty() && family.isEmpty()) {
+    if (person.label().isEmpty() && family.isEmpty()) {
       return List.of();
     }
     List<CaseRow> cases = accessibleCases();
     List<Match> matches =
-        new ArrayList<>(bySubject(cases, person::mayBeSamePerson, Long.MAX_VALUE));
+        new ArrayList<>(
+            bySubject(
+                cases,
+                other -> person.everyone().stream().anyMatch(each -> each.mayBeSamePerson(other)),
+                Long.MAX_VALUE));
     matches.addAll(
         byFamily(
             without(cases, matches),
@@ -228,9 +232,9 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
 
   private List<Match> bySubject(List<CaseRow> cases, Predicate<CaseSubject> isMeant, long limit) {
     return confirm(
-        cases.stream().filter(row -> isMeant.test(row.about())).toList(),
+        cases.stream().filter(row -> row.about().everyone().stream().anyMatch(isMeant)).toList(),
         view ->
-            isMeant.test(CaseSubject.of(view.assessment().facts()))
+            CaseSubject.of(view.assessment().facts()).everyone().stream().anyMatch(isMeant)
                 ? Optional.of(ListRows.Found.byName())
                 : Optional.empty(),
         limit);

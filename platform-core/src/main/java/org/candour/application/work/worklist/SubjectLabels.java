@@ -13,7 +13,7 @@ public final class SubjectLabels {
    */
   public static String of(RequestContext request, CaseSubject subject) {
     return request.caller().inBusinessUnit()
-        ? subject.names().stream().findFirst().orElse("")
+        ? subject.label()
         : WorkRowMapper.initials(request, subject);
   }
 }

@@ -18,6 +18,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -114,6 +115,51 @@ class FamilyTest {
             scenario.execute(new ErasureCommand.Erase(all, "Another family.")).family().relatives())
         .isEmpty();
     assertThat(scenario.search("obrien")).isEmpty();
+  }
+
+  @Test
+  void the_first_subject_can_be_erased_alone(TestStore db) {
+    findBothThenErase(db, "Evie", "Oscar");
+  }
+
+  @Test
+  void a_further_subject_can_be_erased_alone(TestStore db) {
+    findBothThenErase(db, "Oscar", "Evie");
+  }
+
+  private static void findBothThenErase(TestStore db, String erased, String kept) {
+    Scenario scenario = Scenario.on(db);
+    String reference = scenario.referred().reference();
+    scenario.execute(new FamilyCommand.AddRelative(details("name=Oscar Quill")));
+    CaseView both =
+        scenario.execute(
+            new FamilyCommand.RecordSubject("relative-2", Map.of("child", new Value.YesNo(true))));
+    assertThat(scenario.referredBefore("Oscar Quill", "relationship=mother"))
+        .filteredOn(row -> row.reference().equals(reference))
+        .extracting(ListRows.CaseRow::found)
+        .containsExactly(Optional.of(ListRows.Found.byName()));
+    long place =
+        both.history().stream()
+            .filter(
+                entry ->
+                    entry
+                        .event()
+                        .answers()
+                        .getOrDefault("name", new Value.Nil())
+                        .displayText()
+                        .startsWith(erased))
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+
+    CaseView after =
+        scenario.execute(
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(place, "name")), "At their request."));
+
+    assertThat(scenario.search(erased)).doesNotContain(reference);
+    assertThat(scenario.search(kept)).contains(reference);
+    assertThat(CaseSubject.of(after.assessment().facts()).label()).startsWith(kept);
   }
 
   @Test

@@ -326,6 +326,8 @@ class JournalFormatTest {
         new FamilyEvent.RelativeAdded("relative-1", ANSWERS),
         new FamilyEvent.FamilyMemberChanged("relative-1", ANSWERS),
         new FamilyEvent.RelativeRemoved("relative-1"),
+        new FamilyEvent.SubjectRecorded("relative-1", ANSWERS),
+        new FamilyEvent.SubjectWithdrawn("relative-1"),
         new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", SITTING),
         new Agreed(
             "review-1", "decide", Agreed.Act.EXTEND, "NS-H-1", Optional.of(NOW.day()), ANSWERS),

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -137,10 +138,52 @@ public class FamilyController extends AbstractController {
         options -> caseService.execute(user(), reference, command.get(), options),
         after ->
             PageResponses.redirectTo(
-                url,
+                data.is("then", "subject") ? subjectUrl(after, form) : url,
                 referredTextService.isWaiting(user(), after.id())
                     ? FlashMessage.SHARED_TEXT_TO_CHECK
                     : message));
+  }
+
+  private static String subjectUrl(CaseView after, FamilyMemberForm form) {
+    List<FamilyMember> relatives = after.family().relatives();
+    return FamilyMemberView.of(
+                after, form.member().orElseGet(() -> relatives.get(relatives.size() - 1)))
+            .url()
+        + "/subject";
+  }
+
+  @GET
+  @Path("members/{member}/subject")
+  public Response subjectForm(@PathParam("member") String member) {
+    return subjectForm(member, FormData.empty()).flow().show();
+  }
+
+  private SubjectForm subjectForm(String member, FormData data) {
+    CaseView view = openToChange();
+    FamilyMember relative = find(view, member);
+    require(!relative.isSubject());
+    return new SubjectForm(view, relative, data);
+  }
+
+  @POST
+  @Path("members/{member}/subject")
+  public Response recordSubject(@PathParam("member") String member, FormData data) {
+    SubjectForm form = subjectForm(member, data);
+    if (!form.conflicts().isEmpty()) {
+      return form.flow().conflict(data, form.errors());
+    }
+    String url = FamilyPage.url(form.view()) + (data.is("then", "add") ? "/add" : "");
+    Optional<FamilyCommand> command = form.command();
+    if (command.isEmpty()) {
+      return form.flow().ifValid(data, () -> PageResponses.redirectTo(url));
+    }
+    FlashMessage saved = form.isAdding() ? FlashMessage.SUBJECT_ADDED : FlashMessage.FAMILY_CHANGED;
+    return form.flow()
+        .submit(
+            data,
+            options -> caseService.execute(user(), reference, command.get(), options),
+            url,
+            form.isWithdrawing() ? FlashMessage.SUBJECT_WITHDRAWN : saved);
   }
 
   @GET

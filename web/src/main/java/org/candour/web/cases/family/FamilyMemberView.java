@@ -19,6 +19,7 @@ import org.candour.web.common.form.AnswerLine;
  * @param age their age; empty if it is not known or they have died
  * @param summary their relationship and circumstances in one line
  * @param born text such as "born 2 June 1999"; empty if it is not known
+ * @param furtherSubject whether they are a relative who is also a subject
  * @param details everything known about them, with labels
  * @param url the URL of the form that changes them
  */
@@ -31,6 +32,7 @@ public record FamilyMemberView(
     String otherNames,
     String address,
     boolean subject,
+    boolean furtherSubject,
     boolean doNotContact,
     List<AnswerLine> details,
     String url) {
@@ -57,6 +59,7 @@ public record FamilyMemberView(
         member.otherNames().orElse(""),
         member.address().orElse(""),
         member.isSubject(),
+        family.furtherSubjects().containsKey(member.id()),
         member.doNotContact(),
         details(family, member),
         FamilyPage.url(view) + Urls.of("members", member.id()));

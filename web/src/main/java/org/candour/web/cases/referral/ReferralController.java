@@ -97,7 +97,12 @@ public class ReferralController extends AbstractController {
             .withBreadcrumbs(Link.to("Refer a case", url(caller)));
     LocalDate today = LondonTime.dayOf(clock.instant());
     return form.flow(layout, url(caller), () -> warnings(form))
-        .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()));
+        .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()))
+        .check(
+            data ->
+                form.subjects()
+                    .map(subjects -> subjects.errors(clock.instant()))
+                    .orElse(List.of()));
   }
 
   private ReferralCheckPage.Warnings warnings(ReferralForm form) {
@@ -115,7 +120,12 @@ public class ReferralController extends AbstractController {
       Caller caller, ReferralForm form) {
     List<Map<String, Value>> relatives =
         form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
-    return listService.referredBefore(caller.user(), form.allFacts(), relatives).stream()
+    return listService
+        .referredBefore(
+            caller.user(),
+            form.subjects().map(ReferralSubjectsForm::facts).orElseGet(form::allFacts),
+            relatives)
+        .stream()
         .map(
             row ->
                 new ReferralCheckPage.EarlierReferral(

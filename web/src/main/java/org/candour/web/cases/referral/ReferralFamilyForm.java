@@ -33,7 +33,7 @@ import org.candour.web.common.form.Question;
  * the subject; the business unit can add further details later.
  */
 record ReferralFamilyForm(Framework framework, FormData submitted) {
-  private static final int SLOTS = 25;
+  static final int SLOTS = 25;
   private static final String SUBJECT = "subject-";
   private static final String FAMILY_QUESTION = "family";
 
@@ -51,7 +51,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                       .contains(field.id()))
           .toList();
 
-  private static String prefix(int number) {
+  static String prefix(int number) {
     return Family.relativeId(number) + "-";
   }
 
@@ -59,12 +59,12 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
     return FormAnswers.read(SUBJECT, FamilyFields.ofSubject(framework), submitted);
   }
 
-  private FormAnswers slot(int number) {
+  FormAnswers slot(int number) {
     FormAnswers read = FormAnswers.read(prefix(number), RELATIVE_FIELDS, submitted);
     return new FormAnswers(FamilyQuestions.known(read.values()), read.errors());
   }
 
-  private IntStream filledSlots() {
+  IntStream filledSlots() {
     return IntStream.rangeClosed(1, SLOTS)
         .filter(number -> !slot(number).values().isEmpty() || !slot(number).errors().isEmpty());
   }
@@ -208,8 +208,12 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
     return lines;
   }
 
-  ReferralPage.FamilySection section(Optional<Question> question, List<FieldError> errors) {
-    int last = filledSlots().max().orElse(0);
+  ReferralPage.FamilySection section(
+      Optional<Question> question, ReferralSubjectsForm subjects, List<FieldError> errors) {
+    int last =
+        IntStream.concat(filledSlots(), IntStream.rangeClosed(1, SLOTS).filter(subjects::isSubject))
+            .max()
+            .orElse(0);
     return new ReferralPage.FamilySection(
         FamilyQuestions.of(SUBJECT, FamilyFields.ofSubject(framework), submitted, errors),
         !subject().values().isEmpty(),
@@ -219,7 +223,8 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                     new ReferralPage.RelativeSlot(
                         number,
                         number <= last,
-                        FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors)))
+                        FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors),
+                        subjects.questions(number, errors)))
             .toList(),
         question.stream().toList());
   }

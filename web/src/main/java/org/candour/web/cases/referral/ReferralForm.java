@@ -110,7 +110,10 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         agencies(),
         details,
         questions,
-        family().map(family -> family.section(aboutFamily, errors)).stream().toList());
+        family()
+            .map(family -> family.section(aboutFamily, subjects().orElseThrow(), errors))
+            .stream()
+            .toList());
   }
 
   ReferralCheckPage checkPage(String typesUrl, ReferralCheckPage.Warnings warnings) {
@@ -120,7 +123,11 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         typesUrl + Urls.of(type.id()),
         warnings,
         answers(),
-        family().map(ReferralFamilyForm::summary).orElse(List.of()),
+        Stream.concat(
+                family().map(ReferralFamilyForm::summary).stream(),
+                subjects().map(ReferralSubjectsForm::summary).stream())
+            .flatMap(List::stream)
+            .toList(),
         knownLines());
   }
 
@@ -137,6 +144,10 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return into.isEmpty() && type.referral().facts().stream().anyMatch(CaseSubject::identifies)
         ? Optional.of(new ReferralFamilyForm(caller.framework(), formData))
         : Optional.empty();
+  }
+
+  Optional<ReferralSubjectsForm> subjects() {
+    return family().map(family -> new ReferralSubjectsForm(family, type, allFacts()));
   }
 
   /** Returns the framework's own question about the family, if the family part answers it. */
@@ -414,6 +425,8 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         agency(),
         facts().values(),
         questionAnswers().values(),
-        family().flatMap(ReferralFamilyForm::family));
+        family()
+            .flatMap(ReferralFamilyForm::family)
+            .map(family -> family.withSubjects(subjects().orElseThrow().subjects())));
   }
 }

@@ -57,5 +57,15 @@ public record ReferralPage(
   }
 
   /** The questions about one relative, which are collapsed until they are needed. */
-  public record RelativeSlot(int number, boolean open, Map<String, Question> questions) {}
+  public record RelativeSlot(
+      int number, boolean open, Map<String, Question> questions, SubjectQuestions subject) {}
+
+  /**
+   * The questions for a relative who is also a subject.
+   *
+   * @param checkbox the name of the control that makes them one
+   * @param dates those that are the first subject's if they are left blank
+   */
+  public record SubjectQuestions(
+      String checkbox, boolean open, List<Question> own, List<Question> dates) {}
 }

@@ -1,0 +1,164 @@
+package org.candour.engine.family;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+
+/**
+ * Decides which of a framework's facts belong to each subject. Frameworks do not mark them, so
+ * every fact that a referral asks for is a subject's own, unless its id shows that it describes the
+ * incident. A further subject shares those with the first until they are given their own.
+ */
+public record SubjectFields(Framework framework) {
+  private static final Pattern INCIDENT =
+      Pattern.compile(
+          "incident-(on|at|date)|place|normally-resident|(.*-)?(abuse|in-area|aware|notified|notified-on)"
+              + "|.*-(disputed|likely|route)|case-kind|group-incident");
+
+  /** Facts that are about a person even if no referral asks for them. */
+  private static final Pattern PERSON =
+      Pattern.compile("(.*-)?(died|died-on|harmed|looked-after|care-leaver|care-needs)");
+
+  /** Whether a fact describes the incident, so that it starts as the first subject's. */
+  public static boolean isShared(Field fact) {
+    return INCIDENT.matcher(fact.id()).matches();
+  }
+
+  /** Returns the facts that can be recorded for a further subject, in the framework's order. */
+  public List<Field> all() {
+    return askedBy(List.copyOf(framework.reviews().values()));
+  }
+
+  /** Returns the facts to ask for in a case with reviews of these types. */
+  public List<Field> askedBy(List<ReviewType> types) {
+    return framework.facts().values().stream()
+        .filter(fact -> !isDetail(fact))
+        .filter(
+            fact ->
+                isInReferral(fact, types)
+                    || (PERSON.matcher(fact.id()).matches()
+                        && !isInReferral(fact, framework.reviews().values())))
+        .toList();
+  }
+
+  private static boolean isInReferral(Field fact, Collection<ReviewType> types) {
+    return types.stream().anyMatch(type -> type.referral().facts().contains(fact.id()));
+  }
+
+  /** Whether the fact is kept with the family member, like their name. */
+  private boolean isDetail(Field fact) {
+    return CaseSubject.identifies(fact.id())
+        || FamilyFields.ofSubject().stream()
+            .anyMatch(
+                detail -> FamilyFields.factFor(detail.id(), framework).equals(Optional.of(fact)));
+  }
+
+  /** Returns the case's facts with those of the family's further subjects. */
+  public Facts withSubjects(Map<String, Value> ofCase, Family family) {
+    Map<String, Map<String, Value>> others = new LinkedHashMap<>();
+    for (FamilyMember relative : family.relatives()) {
+      Map<String, Value> answers = family.furtherSubjects().get(relative.id());
+      if (answers != null) {
+        others.put(relative.id(), ownFacts(ofCase, relative, answers));
+      }
+    }
+    return new Facts(ofCase, others);
+  }
+
+  /** Returns a referral's facts with those of its further subjects, by their index as relatives. */
+  public Facts ofReferral(
+      Facts ofCase, List<Map<String, Value>> relatives, Map<Integer, Map<String, Value>> subjects) {
+    Map<String, Map<String, Value>> others = new LinkedHashMap<>();
+    new TreeMap<>(subjects)
+        .forEach(
+            (index, answers) -> {
+              FamilyMember member =
+                  new FamilyMember(Family.relativeId(index + 1L), relatives.get(index));
+              others.put(member.id(), ownFacts(ofCase.values(), member, answers));
+            });
+    return new Facts(ofCase.values(), others);
+  }
+
+  /** Returns the facts of one further subject, as if the case were about them alone. */
+  public Facts factsOf(FamilyMember member, Map<String, Value> answers, Facts ofCase) {
+    return new Facts(ofCase.values()).with(ownFacts(ofCase.values(), member, answers));
+  }
+
+  /** An unanswered fact of their own is unknown, whatever it is for the first subject. */
+  private Map<String, Value> ownFacts(
+      Map<String, Value> ofCase, FamilyMember member, Map<String, Value> answers) {
+    Map<String, Value> own = new HashMap<>();
+    Stream.of(
+            all().stream().filter(fact -> !isShared(fact)).map(Field::id),
+            framework.facts().values().stream().filter(this::isDetail).map(Field::id),
+            ofCase.keySet().stream().filter(CaseSubject::identifies))
+        .flatMap(ids -> ids)
+        .forEach(id -> own.put(id, new Value.NotKnown()));
+    own.putAll(answers);
+    member.name().ifPresent(name -> own.put(FamilyFields.NAME, new Value.Text(name)));
+    member
+        .otherNames()
+        .ifPresent(names -> own.put(FamilyFields.OTHER_NAMES, new Value.Text(names)));
+    member.born().ifPresent(born -> own.put(FamilyFields.BORN, born));
+    member.diedOn().ifPresent(day -> own.put(FamilyFields.DIED_ON, day));
+    for (Field fact : framework.facts().values()) {
+      if (CaseSubject.isBirth(fact.id())) {
+        member.born().ifPresent(born -> own.put(fact.id(), born));
+      } else if (member.hasDied() && Family.asksAboutDeath(fact.id())) {
+        own.put(fact.id(), new Value.YesNo(true));
+      }
+    }
+    for (Field detail : FamilyFields.ofSubject()) {
+      Value value = member.details().get(detail.id());
+      if (value != null) {
+        FamilyFields.factFor(detail.id(), framework)
+            .filter(fact -> fact.validate(value).isEmpty())
+            .ifPresent(fact -> own.put(fact.id(), value));
+      }
+    }
+    return Map.copyOf(own);
+  }
+
+  /** Explains why none of these types of review accepts a person; empty if one does. */
+  public static Optional<Reason> refusal(List<ReviewType> types, Facts person) {
+    List<Reason> reasons =
+        types.stream()
+            .flatMap(
+                type ->
+                    type
+                        .onlyWhen()
+                        .map(condition -> condition.evaluate(person))
+                        .filter(finding -> finding.answer() != Answer.YES)
+                        .map(finding -> refusal(type, finding))
+                        .stream())
+            .toList();
+    return reasons.size() < types.size() ? Optional.empty() : reasons.stream().findFirst();
+  }
+
+  private static Reason refusal(ReviewType type, Finding finding) {
+    String message = "This person cannot be a subject of “" + type.name() + "”";
+    if (finding.answer() == Answer.NOT_KNOWN) {
+      return Reason.input("member", message + " while " + finding.why() + ".")
+          .withRemedy("Answer that question for them.");
+    }
+    return Reason.input("member", message + ", because " + finding.why() + ".")
+        .withRemedy(
+            type.otherwise().map(text -> text + " ").orElse("")
+                + "Keep them as a family member here, and make a separate referral for them.");
+  }
+}

@@ -1,0 +1,132 @@
+package org.candour.web.cases.family;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SubjectFields;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.DateWarnings;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.form.Question;
+
+/** The form that makes a relative a subject, changes their facts, or undoes it. */
+record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
+  boolean isAdding() {
+    return !view.family().isAnySubject(member);
+  }
+
+  boolean isWithdrawing() {
+    return submitted.is("then", "withdraw");
+  }
+
+  private List<Field> fields() {
+    return new SubjectFields(view.framework())
+        .askedBy(view.assessment().reviews().stream().map(ReviewStatus::type).toList());
+  }
+
+  private Facts stored() {
+    Facts ofCase = view.assessment().facts();
+    return ofCase
+        .bySubject()
+        .getOrDefault(
+            member.id(), new SubjectFields(view.framework()).factsOf(member, Map.of(), ofCase));
+  }
+
+  private FormMerge merge() {
+    return new FormMerge(
+        FormAnswers.FACT, fields(), FamilyQuestions.known(stored().values()), submitted);
+  }
+
+  private DateWarnings dateWarnings() {
+    Map<String, Value> changes = merge().changes();
+    return new DateWarnings(
+        FormAnswers.FACT, view.framework(), stored().with(changes), changes.keySet(), submitted);
+  }
+
+  List<FieldError> conflicts() {
+    return isWithdrawing() ? List.of() : merge().conflicts(field -> "A colleague");
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> errors = new ArrayList<>(conflicts());
+    if (!isWithdrawing()) {
+      errors.addAll(FormAnswers.read(FormAnswers.FACT, merge().editedFields(), submitted).errors());
+      errors.addAll(dateWarnings().errors());
+    }
+    return errors;
+  }
+
+  /** Returns the command, or empty if the form changes nothing. */
+  Optional<FamilyCommand> command() {
+    if (isWithdrawing()) {
+      return Optional.of(new FamilyCommand.WithdrawSubject(member.id()));
+    }
+    Map<String, Value> changes = new HashMap<>(merge().changes());
+    merge().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
+    Facts stored = stored();
+    changes.entrySet().removeIf(change -> change.getValue().equals(stored.of(change.getKey())));
+    return changes.isEmpty() && !isAdding()
+        ? Optional.empty()
+        : Optional.of(new FamilyCommand.RecordSubject(member.id(), changes));
+  }
+
+  FormFlow flow() {
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "family/subject.vm",
+                    CaseHeader.subpage(view, "Subject of the review"),
+                    page(form.errors())))
+        .check(data -> errors())
+        .refusals(reasons -> reasons.stream().map(this::toError).toList());
+  }
+
+  private FieldError toError(Reason reason) {
+    return FieldError.of(
+        reason,
+        reason
+            .field()
+            .filter(id -> fields().stream().anyMatch(field -> field.id().equals(id)))
+            .map(FormAnswers.FACT::concat)
+            .orElse(""));
+  }
+
+  private SubjectPage page(List<FieldError> errors) {
+    return new SubjectPage(
+        member.displayName(),
+        FamilyMemberView.of(view, member).url() + "/subject",
+        FamilyPage.url(view),
+        isAdding(),
+        questions(false, errors),
+        questions(true, errors),
+        !isAdding() || !errors.isEmpty(),
+        merge().shown(),
+        dateWarnings().asked());
+  }
+
+  private List<Question> questions(boolean shared, List<FieldError> errors) {
+    FormData shown = merge().forRedisplay();
+    return fields().stream()
+        .filter(field -> SubjectFields.isShared(field) == shared)
+        .map(
+            field ->
+                Question.of(
+                    FormAnswers.FACT + field.id(), field, Optional.empty(), true, shown, errors))
+        .toList();
+  }
+}

@@ -1,0 +1,166 @@
+package org.candour.web.cases.referral;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.SubjectFields;
+import org.candour.web.cases.family.FamilyQuestions;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.Question;
+
+/** The part of a referral that makes some of the people it lists subjects too. */
+record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts ofCase) {
+  private static String checkbox(int number) {
+    return ReferralFamilyForm.prefix(number) + "subject";
+  }
+
+  private static String prefix(int number) {
+    return ReferralFamilyForm.prefix(number) + FormAnswers.FACT;
+  }
+
+  private SubjectFields subjectFields() {
+    return new SubjectFields(family.framework());
+  }
+
+  /** Of the facts about the incident, only dates are asked again. */
+  private List<Field> fields() {
+    return subjectFields().askedBy(List.of(type)).stream()
+        .filter(
+            field ->
+                !SubjectFields.isShared(field)
+                    || field.kind() == FieldKind.DAY
+                    || field.kind() == FieldKind.MOMENT)
+        .toList();
+  }
+
+  private FormAnswers answers(int number) {
+    return FormAnswers.read(prefix(number), fields(), family.submitted());
+  }
+
+  boolean isSubject(int number) {
+    return family.submitted().is(checkbox(number), "yes");
+  }
+
+  private boolean isStarted(int number) {
+    return isSubject(number)
+        || !answers(number).errors().isEmpty()
+        || !FamilyQuestions.known(answers(number).values()).isEmpty();
+  }
+
+  /** Returns each subject's answers by their index among the relatives. */
+  Map<Integer, Map<String, Value>> subjects() {
+    int[] slots = family.filledSlots().toArray();
+    Map<Integer, Map<String, Value>> subjects = new TreeMap<>();
+    for (int index = 0; index < slots.length; index++) {
+      if (isSubject(slots[index])) {
+        subjects.put(index, answers(slots[index]).values());
+      }
+    }
+    return subjects;
+  }
+
+  /** Returns the facts of the referral, with those of every subject. */
+  Facts facts() {
+    return subjectFields().ofReferral(ofCase, family.relatives(), subjects());
+  }
+
+  /** The engine checks these too, but cannot say which person an error is about. */
+  List<FieldError> errors(Instant now) {
+    List<FieldError> errors = new ArrayList<>();
+    IntStream.rangeClosed(1, ReferralFamilyForm.SLOTS)
+        .filter(this::isStarted)
+        .forEach(number -> errors.addAll(errors(number, now)));
+    return errors;
+  }
+
+  private List<FieldError> errors(int number, Instant now) {
+    if (!isSubject(number)) {
+      return List.of(
+          FieldError.input(
+              checkbox(number),
+              "Select “Also a subject of this review” for person "
+                  + number
+                  + ", or clear their harm and dates"));
+    }
+    if (family.slot(number).values().isEmpty()) {
+      return List.of(
+          FieldError.input(
+              ReferralFamilyForm.prefix(number) + FamilyFields.NAME,
+              "Enter a name or select a relationship for person " + number));
+    }
+    FormAnswers answers = answers(number);
+    List<FieldError> errors = new ArrayList<>(answers.errors());
+    Facts own = new Facts(answers.values());
+    for (Field field : fields()) {
+      field
+          .validateNotInFuture(own.of(field.id()), now)
+          .ifPresent(reason -> errors.add(FieldError.of(reason, prefix(number) + field.id())));
+    }
+    Facts facts =
+        subjectFields()
+            .factsOf(new FamilyMember("", family.slot(number).values()), answers.values(), ofCase);
+    SubjectFields.refusal(List.of(type), facts)
+        .ifPresent(reason -> errors.add(FieldError.of(reason, checkbox(number))));
+    return errors;
+  }
+
+  /** Returns a line for each subject, for the check page. */
+  List<AnswerLine> summary() {
+    return family
+        .filledSlots()
+        .filter(this::isSubject)
+        .mapToObj(
+            number -> new AnswerLine("Person " + number + " is also a subject", summary(number)))
+        .toList();
+  }
+
+  private String summary(int number) {
+    Map<String, Value> values = answers(number).values();
+    String given =
+        fields().stream()
+            .flatMap(
+                field ->
+                    Stream.ofNullable(values.get(field.id()))
+                        .map(value -> field.label() + ": " + field.displayText(value)))
+            .collect(Collectors.joining(". "));
+    return given.isEmpty() ? "No harm or dates given" : given;
+  }
+
+  ReferralPage.SubjectQuestions questions(int number, List<FieldError> errors) {
+    return new ReferralPage.SubjectQuestions(
+        checkbox(number),
+        isStarted(number),
+        questions(number, false, errors),
+        questions(number, true, errors));
+  }
+
+  private List<Question> questions(int number, boolean shared, List<FieldError> errors) {
+    return fields().stream()
+        .filter(field -> SubjectFields.isShared(field) == shared)
+        .map(
+            field ->
+                Question.of(
+                    prefix(number) + field.id(),
+                    field,
+                    Optional.empty(),
+                    !shared,
+                    family.submitted(),
+                    errors))
+        .toList();
+  }
+}
