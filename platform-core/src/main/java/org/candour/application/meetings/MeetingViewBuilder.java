@@ -208,8 +208,8 @@ record MeetingViewBuilder(RequestContext request) {
     for (ItemStanding item : status.items()) {
       BodyFile.CaseSummary summary = bodyFile.cases().get(item.caseId());
       if (summary != null && request.reads(item.caseId(), item.review()) && declared(item)) {
-        CaseSubject.of(summary.facts()).names().stream()
-            .findFirst()
+        Optional.of(CaseSubject.of(summary.facts()).label())
+            .filter(name -> !name.isEmpty())
             .ifPresent(name -> subjects.put(item.item(), name));
       }
     }

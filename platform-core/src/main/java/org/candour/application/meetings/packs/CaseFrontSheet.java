@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.FrontSection.Line;
@@ -72,6 +73,15 @@ record CaseFrontSheet(
     List<KnownEntry> entries = Journal.of(view.history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
     sections.add(person());
+    if (view.assessment().facts().hasSeveralSubjects()) {
+      sections.add(
+          new FrontSection(
+              "Subjects of the review",
+              false,
+              SubjectView.all(view).stream()
+                  .map(subject -> new Line(subject.name(), subject.summary()))
+                  .toList()));
+    }
     sections.add(incident(entries));
     sections.add(decisionRequired());
     sections.addAll(returns(entries, places));

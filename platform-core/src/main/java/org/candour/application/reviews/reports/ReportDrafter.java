@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.cases.family.Genogram;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
@@ -51,7 +52,11 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
         case CASE_DETAILS -> details.addAll(caseDetails());
         case DECISION -> details.addAll(decisions());
         case FAMILY -> {
-          details.addAll(subject());
+          if (record.family().subjects().size() > 1) {
+            tables.add(subjects());
+          } else {
+            details.addAll(subject());
+          }
           tables.add(relatives());
         }
         case AGENCIES -> tables.addAll(Contributions.inReport(record, template).tables());
@@ -184,6 +189,27 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
     rows.add(List.of("Ethnicity", subject.ethnicity().orElse(NOT_RECORDED)));
     rows.add(List.of("Disability", subject.disability().orElse(NOT_RECORDED)));
     return rows;
+  }
+
+  private Passage.Table subjects() {
+    return new Passage.Table(
+        "Subjects of the review",
+        List.of("Name", "Date of birth", "Harm", "Sex", "Ethnicity", "Disability"),
+        SubjectView.all(record.family(), record.view().assessment().facts()).stream()
+            .map(ReportDrafter::row)
+            .toList());
+  }
+
+  private static List<String> row(SubjectView subject) {
+    FamilyMember member = subject.member();
+    return List.of(
+        subject.name()
+            + member.otherNames().map(names -> " (also known as " + names + ")").orElse(""),
+        member.born().map(Value::displayText).orElse(NOT_RECORDED),
+        subject.harm().orElse(NOT_RECORDED),
+        member.sex().map(sex -> sex.label()).orElse(NOT_RECORDED),
+        member.ethnicity().orElse(NOT_RECORDED),
+        member.disability().orElse(NOT_RECORDED));
   }
 
   /** Addresses and the business unit's notes on relatives are left out. */

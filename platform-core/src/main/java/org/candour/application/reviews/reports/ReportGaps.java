@@ -12,7 +12,7 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.reports.ReportContent;
 
 /** Finds what each section of a review's report lacks, for its writer and its signer. */
-record ReportGaps(ReportContent content, FamilyMember subject) {
+record ReportGaps(ReportContent content, List<FamilyMember> subjects) {
 
   List<SectionGap> of(ReportTemplate.Section section, String text) {
     List<SectionGap> gaps = new ArrayList<>();
@@ -22,7 +22,7 @@ record ReportGaps(ReportContent content, FamilyMember subject) {
       gaps.add(SectionGap.advice("Not written: it only repeats the record"));
     }
     if (section.shows().contains(ReportTemplate.Listing.FAMILY)) {
-      unrecordedDetails().ifPresent(gaps::add);
+      subjects.forEach(subject -> unrecordedDetails(subject).ifPresent(gaps::add));
     }
     if (content.actions().isEmpty() && !Recommendations.in(section.name(), text).isEmpty()) {
       gaps.add(SectionGap.advice("Recommendations have no actions"));
@@ -30,7 +30,7 @@ record ReportGaps(ReportContent content, FamilyMember subject) {
     return gaps;
   }
 
-  private Optional<SectionGap> unrecordedDetails() {
+  private Optional<SectionGap> unrecordedDetails(FamilyMember subject) {
     Map<String, Optional<?>> details = new LinkedHashMap<>();
     details.put("date of birth", subject.born());
     details.put("sex", subject.sex());
@@ -42,6 +42,7 @@ record ReportGaps(ReportContent content, FamilyMember subject) {
         : Optional.of(
             SectionGap.advice(
                 Sentence.capitalise(Sentence.and(List.copyOf(details.keySet())))
-                    + " not recorded"));
+                    + " not recorded"
+                    + (subjects.size() > 1 ? " for " + subject.displayName() : "")));
   }
 }

@@ -103,7 +103,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     SectionTextDrafter texts = new SectionTextDrafter(record, template, layout);
     ReportContent content =
         new ReportContent(template, status, record.answers(), record.view().assessment().plan());
-    ReportGaps gaps = new ReportGaps(content, record.family().subject());
+    ReportGaps gaps = new ReportGaps(content, record.family().subjects());
     // ages are fixed at submission, so that a birthday does not outdate the report
     LocalDate agesOn =
         LondonTime.dayOf(

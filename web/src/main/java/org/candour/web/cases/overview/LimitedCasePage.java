@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
@@ -115,7 +116,10 @@ public record LimitedCasePage(
     if (requests.isEmpty()) {
       return subjectName(view).orElse(view.title());
     }
-    String family = view.family().relatives().isEmpty() ? "" : " and their family";
+    String family =
+        view.family().members().size() == view.family().subjects().size()
+            ? ""
+            : " and their family";
     return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
   }
 
@@ -123,8 +127,11 @@ public record LimitedCasePage(
     LocalDate today = LondonTime.dayOf(view.assessment().about());
     List<Person> people = new ArrayList<>();
     List<Person> adults = new ArrayList<>();
-    subject(view).ifPresent(people::add);
+    SubjectView.all(view).forEach(each -> subject(each, view).ifPresent(people::add));
     for (FamilyMember member : view.family().householdFirst()) {
+      if (view.family().isAnySubject(member)) {
+        continue;
+      }
       List<Person> group = isChild(member, today) ? people : adults;
       group.add(person(member, view.family()));
     }
@@ -132,7 +139,8 @@ public record LimitedCasePage(
   }
 
   private static Optional<String> subjectName(CaseView view) {
-    return CaseSubject.of(view.assessment().facts()).names().stream().findFirst();
+    return Optional.of(CaseSubject.of(view.assessment().facts()).label())
+        .filter(name -> !name.isEmpty());
   }
 
   private static String purpose(ReturnView request) {
@@ -150,17 +158,22 @@ public record LimitedCasePage(
         + " to learn from what happened, not to apportion blame.";
   }
 
-  private static Optional<Person> subject(CaseView view) {
-    CaseSubject subject = CaseSubject.of(view.assessment().facts());
+  private static Optional<Person> subject(SubjectView each, CaseView view) {
+    CaseSubject subject = CaseSubject.of(each.facts());
+    String role =
+        view.assessment().facts().hasSeveralSubjects()
+            ? "A subject of the review" + each.harm().map(". "::concat).orElse("")
+            : "The subject of the review";
     String otherNames =
         subject.names().stream()
             .skip(1)
             .map(other -> ". Also known as " + other)
             .collect(Collectors.joining());
-    String address = view.family().subject().address().map(text -> ". " + text).orElse("");
+    String address = each.member().address().map(text -> ". " + text).orElse("");
     String born = subject.born().map(day -> "born " + day).orElse("");
-    return subjectName(view)
-        .map(name -> new Person(name, born, "The subject of the review" + otherNames + address));
+    return subject.names().stream()
+        .findFirst()
+        .map(name -> new Person(name, born, role + otherNames + address));
   }
 
   private static boolean isChild(FamilyMember member, LocalDate today) {

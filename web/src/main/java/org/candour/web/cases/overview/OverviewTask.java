@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.Task;
@@ -40,11 +41,16 @@ public record OverviewTask(String name, String href, String button, String detai
         task.dueBefore()
             .map(LondonTime::lastDay)
             .map(day -> introduction(task, day.isBefore(today)) + CaseDates.full(day, today) + ".");
+    Optional<String> about =
+        view.assessment()
+            .review(task.review())
+            .flatMap(review -> review.step(task.step()))
+            .flatMap(step -> SubjectView.about(step, view));
     return new OverviewTask(
         task.name(),
         new TaskLinks(view).url(task),
         button(task),
-        Stream.concat(group.stream(), date.stream()).collect(Collectors.joining(" ")),
+        Stream.of(about, group, date).flatMap(Optional::stream).collect(Collectors.joining(" ")),
         due(task, view));
   }
 
