@@ -172,7 +172,10 @@ final class CanaryCase {
   /** The canary's word, followed by the search word of each role that must not read it. */
   String text(Canary canary) {
     // names are also found by similar spelling, so the search words would find each other there
-    return disclosures.word(canary) + (canary == Canary.SUBJECT_NAME || canary == Canary.FURTHER_SUBJECT ? "" : searchWords(canary));
+    return disclosures.word(canary)
+        + (canary == Canary.SUBJECT_NAME || canary == Canary.FURTHER_SUBJECT
+            ? ""
+            : searchWords(canary));
   }
 
   private String searchWords(Canary canary) {

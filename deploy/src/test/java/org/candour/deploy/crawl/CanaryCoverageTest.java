@@ -86,7 +86,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.NARRATIVE, "Refer ReviewOpened"),
           Map.entry(Canary.RELATIVE_NAME, "AddRelative RelativeAdded"),
           Map.entry(Canary.FURTHER_SUBJECT, "RecordSubject SubjectRecorded"),
-Map.entry(Canary.RELATIVE_NOTE, "ChangeFamilyMember FamilyMemberChanged"),
+          Map.entry(Canary.RELATIVE_NOTE, "ChangeFamilyMember FamilyMemberChanged"),
           Map.entry(Canary.OTHER_REVIEW_NARRATIVE, "OpenReview"),
           Map.entry(Canary.SET_ASIDE_REASON, "SetAside CaseSetAside"),
           Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies RequestReturns AgenciesAsked"),

@@ -41,10 +41,13 @@ final class CanarySteps {
   }
 
   void addSubject() {
-subject.onCase(UNIT, "{'do': 'add-relative', 'details': {'name': '$FURTHER_SUBJECT', 'status': 'died'}}");
-subject.onCase(UNIT, "{'do': 'record-subject', 'member': 'relative-3', 'facts': {'died': true}}"); }
+    subject.onCase(
+        UNIT, "{'do': 'add-relative', 'details': {'name': '$FURTHER_SUBJECT', 'status': 'died'}}");
+    subject.onCase(
+        UNIT, "{'do': 'record-subject', 'member': 'relative-3', 'facts': {'died': true}}");
+  }
 
-private void recordFamily() {
+  private void recordFamily() {
     String add =
         "{'do': 'add-relative', 'details': {'name': '$%s', 'relationship': 'mother', 'household': true}}";
     subject.onCase(UNIT, add, Canary.RELATIVE_NAME);
