@@ -209,6 +209,8 @@ class CaseEntryDescriptionsTest {
       113 Report redirected to Mo Field for sign-off
       114 Linked to case NO-2026-0002 | Same family.
       115 Unlinked from case NO-2026-0002
+      116 Further subject recorded | Sam Reed (father).
+      117 Further subject withdrawn | Sam Reed (father).
       """;
 
   private static List<JournalEvent> events() {
@@ -378,7 +380,9 @@ class CaseEntryDescriptionsTest {
         new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
         new ReportEvent.ReportRedirected("r1", MO, 2, REASON),
         new CaseLinkEvent.CaseLinked("NO-2026-0002", CaseLinkEvent.Relation.SAME_FAMILY),
-        new CaseLinkEvent.CaseUnlinked("NO-2026-0002"));
+        new CaseLinkEvent.CaseUnlinked("NO-2026-0002"),
+        new FamilyEvent.SubjectRecorded("relative-1", Map.of()),
+        new FamilyEvent.SubjectWithdrawn("relative-1"));
   }
 
   private static Sitting sitting() {

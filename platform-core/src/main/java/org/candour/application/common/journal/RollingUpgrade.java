@@ -10,6 +10,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DisclosureEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -29,6 +30,8 @@ public final class RollingUpgrade {
           DisclosureEvent.MatchesConfirmed.class,
           CaseLinkEvent.CaseLinked.class,
           CaseLinkEvent.CaseUnlinked.class,
+          FamilyEvent.SubjectRecorded.class,
+          FamilyEvent.SubjectWithdrawn.class,
           BusinessEvent.MeetingSubmitted.class,
           ReportEvent.ReportRedirected.class,
           AccessEvent.InviteeJoined.class,

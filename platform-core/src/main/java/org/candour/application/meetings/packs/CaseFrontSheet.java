@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.FrontSection.Line;
@@ -71,6 +72,15 @@ record CaseFrontSheet(
         Journal.of(view.withoutRestricted().history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
     sections.add(person());
+    if (view.assessment().facts().hasSeveralSubjects()) {
+      sections.add(
+          new FrontSection(
+              "Subjects of the review",
+              false,
+              SubjectView.all(view).stream()
+                  .map(subject -> new Line(subject.name(), subject.summary()))
+                  .toList()));
+    }
     sections.add(incident(entries));
     sections.add(decisionRequired());
     sections.addAll(returns(entries, places));
