@@ -49,7 +49,8 @@ final class Attempts {
   }
 
   static CommandOptions options(EntryBasis basis, Optional<String> why) {
-    return new CommandOptions(basis, Optional.empty(), why, Optional.empty(), Optional.empty());
+    return new CommandOptions(basis, Optional.empty(), why, Optional.empty(), Optional.empty())
+        .confirmingMatches("These words identify nobody.");
   }
 
   static <T> T result(Outcome<T> outcome) {

@@ -15,6 +15,7 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.engine.validation.Journal;
 
 /** Does a duty on the page for contact with the family and practitioners. */
@@ -46,6 +47,10 @@ record ContactWork(Visit visit) {
                           : new FamilyCommand.AddRelative(
                               Map.of(FamilyFields.NAME, new Value.Text("Marisol Zedwick")))))
               .in(list);
+    }
+    if (visit.task().owner().isBusinessUnit()
+        && !TaskOwner.of(visit.step().owner()).isBusinessUnit()) {
+      return "listed";
     }
     EntryBasis basis = visit.offer(Offer.Act.DO).map(visit::basis).orElse(EntryBasis.ACT);
     for (Contact person : people) {

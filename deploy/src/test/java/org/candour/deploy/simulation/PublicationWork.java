@@ -38,7 +38,7 @@ record PublicationWork(Visit visit) {
       case CONFIRMED -> {
         String option =
             release.status().draft().flatMap(found -> found.event().answer()).orElse("");
-        String address = release.rules().toEveryAgency() ? "" : "https://www.example.org/invented";
+        String address = release.rules().toEveryAgency() ? "" : "https://www.example.org/reviews";
         execute(
             release.canOnlyReport() ? EntryBasis.REPORT : EntryBasis.ACT,
             new PublicationCommand.PublishRelease(

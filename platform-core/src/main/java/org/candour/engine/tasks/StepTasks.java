@@ -21,6 +21,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
@@ -101,7 +102,29 @@ record StepTasks(
             .findFirst()
             .map(task -> TaskOwner.of(task.owner()))
             .orElse(TaskOwner.BUSINESS_UNIT);
+    if (awaitsFamilyList(status.step(), owner)) {
+      return List.of(
+          factory.task(
+              Task.Kind.DO,
+              TaskOwner.BUSINESS_UNIT,
+              "List the family for " + owner.name() + " to contact"));
+    }
     return List.of(factory.task(kind(status, owner), owner, name(status)).notBefore(from(status)));
+  }
+
+  /**
+   * Only the business unit can add a relative, so another owner has nobody to contact until then.
+   */
+  private boolean awaitsFamilyList(Step step, TaskOwner owner) {
+    return step.items().isFor(StepItems.ForEach.FAMILY_MEMBER)
+        && !owner.isBusinessUnit()
+        && !(step.owner() instanceof Owner.HolderOf holder
+            && caseFile
+                .frameworks()
+                .version(review.version())
+                .filter(version -> version.businessUnitPosts().contains(holder.post()))
+                .isPresent())
+        && Contacts.of(caseFile.journal()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
   }
 
   private boolean isFirstToSend(StepStatus status, ReportTemplate report) {

@@ -61,6 +61,13 @@ class CaseTasksTest {
           referral: { rule: NS-G-01, facts: [disputed] }
           steps:
             dispute: { duty: Dispute answered, task: Answer the dispute, when: { fact: disputed }, who: manager, rule: NS-G-01 }
+        bereavement:
+          name: Bereavement
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            family: { duty: Family told, task: Tell the family, for each: family member, who: director, rule: NS-G-01 }
         appraisal:
           name: Appraisal
           concept: rapid review
@@ -247,6 +254,14 @@ class CaseTasksTest {
     c.does(new ReviewEvent.FactsRecorded(Map.of("disputed", new Value.YesNo(true))));
 
     assertThat(names("manager")).containsExactly("Answer the dispute");
+  }
+
+  @Test
+  void the_business_unit_lists_the_family_before_anyone_else_is_asked_to_contact_them() {
+    c = referred("bereavement");
+
+    assertThat(names("manager")).containsExactly("List the family for the Director to contact");
+    assertThat(names("director")).isEmpty();
   }
 
   @Test
