@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -31,8 +32,8 @@ import org.candour.engine.reports.ReportTask;
 record StepTasks(
     CaseFile caseFile, Assessment assessment, ReviewStatus review, List<PendingTask> pending) {
 
-  /** How long before its due date an action's impact can usefully be checked. */
-  private static final int IMPACT_CHECK_DAYS = 14;
+  /** How long before its due date an impact check, or the repeat of a duty, is worth doing. */
+  private static final int NOTICE_DAYS = 14;
 
   /** Returns the tasks in the order of their steps. */
   List<Task> all() {
@@ -150,10 +151,12 @@ record StepTasks(
   }
 
   private Optional<Instant> from(StepStatus status) {
-    Optional<Instant> due = TaskFactory.due(status.due()).map(Task.Due::before);
     if (status.step().items().isFor(StepItems.ForEach.COMPLETED_ACTION)) {
-      return due.map(
-          before -> LondonTime.startOf(LondonTime.lastDay(before).minusDays(IMPACT_CHECK_DAYS)));
+      return TaskFactory.due(status.due()).map(Task.Due::before).map(StepTasks::noticeOf);
+    }
+    Optional<Instant> repeat = nextRepeat(status);
+    if (repeat.isPresent()) {
+      return repeat.map(StepTasks::noticeOf);
     }
     Stream<Instant> windows =
         status.due().stream()
@@ -165,6 +168,33 @@ record StepTasks(
             .flatMap(step -> TaskFactory.due(step.due()))
             .map(Task.Due::before);
     return Stream.concat(windows, returns.stream()).max(Comparator.naturalOrder());
+  }
+
+  private static Instant noticeOf(Instant dueBefore) {
+    return LondonTime.startOf(LondonTime.lastDay(dueBefore).minusDays(NOTICE_DAYS));
+  }
+
+  /** Returns a recurring duty's first deadline since it was last done, even if that was missed. */
+  private Optional<Instant> nextRepeat(StepStatus status) {
+    if (status.step().recurrence().isEmpty()) {
+      return Optional.empty();
+    }
+    return caseFile
+        .journal()
+        .activeEntries(ProgressEvent.StepDone.class)
+        .filter(
+            known ->
+                known.event() instanceof ProgressEvent.StepDone done
+                    && done.review().equals(review.review())
+                    && done.step().equals(status.step().id()))
+        .map(known -> known.happened().start())
+        .max(Comparator.naturalOrder())
+        .flatMap(
+            last ->
+                status.due().stream()
+                    .flatMap(due -> due.dueBefore().stream())
+                    .filter(last::isBefore)
+                    .min(Comparator.naturalOrder()));
   }
 
   /**

@@ -68,6 +68,14 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             family: { duty: Family told, task: Tell the family, for each: family member, who: director, rule: NS-G-01 }
+        watch:
+          name: Watch
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            update: { duty: Update given, task: Give an update, who: director, rule: NS-G-01, limits: [{ every: month, of: referral, until: close }] }
+            close: { duty: Watch closed, task: Close the watch, who: manager, rule: NS-G-01 }
         appraisal:
           name: Appraisal
           concept: rapid review
@@ -262,6 +270,17 @@ class CaseTasksTest {
 
     assertThat(names("manager")).containsExactly("List the family for the Director to contact");
     assertThat(names("director")).isEmpty();
+  }
+
+  @Test
+  void a_recurring_duty_goes_when_it_is_done_and_returns_before_it_is_next_due() {
+    c = referred("watch");
+    c.on("2026-03-20").by("director").does(c.done("update"));
+    assertThat(names("director")).isEmpty();
+
+    c.on("2026-04-28");
+
+    assertThat(names("director")).containsExactly("Give an update");
   }
 
   @Test
