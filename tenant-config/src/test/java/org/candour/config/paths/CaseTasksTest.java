@@ -61,6 +61,21 @@ class CaseTasksTest {
           referral: { rule: NS-G-01, facts: [disputed] }
           steps:
             dispute: { duty: Dispute answered, task: Answer the dispute, when: { fact: disputed }, who: manager, rule: NS-G-01 }
+        bereavement:
+          name: Bereavement
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            family: { duty: Family told, task: Tell the family, for each: family member, who: director, rule: NS-G-01 }
+        watch:
+          name: Watch
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            update: { duty: Update given, task: Give an update, who: director, rule: NS-G-01, limits: [{ every: month, of: referral, until: close }] }
+            close: { duty: Watch closed, task: Close the watch, who: manager, rule: NS-G-01 }
         appraisal:
           name: Appraisal
           concept: rapid review
@@ -247,6 +262,25 @@ class CaseTasksTest {
     c.does(new ReviewEvent.FactsRecorded(Map.of("disputed", new Value.YesNo(true))));
 
     assertThat(names("manager")).containsExactly("Answer the dispute");
+  }
+
+  @Test
+  void the_business_unit_lists_the_family_before_anyone_else_is_asked_to_contact_them() {
+    c = referred("bereavement");
+
+    assertThat(names("manager")).containsExactly("List the family for the Director to contact");
+    assertThat(names("director")).isEmpty();
+  }
+
+  @Test
+  void a_recurring_duty_goes_when_it_is_done_and_returns_before_it_is_next_due() {
+    c = referred("watch");
+    c.on("2026-03-20").by("director").does(c.done("update"));
+    assertThat(names("director")).isEmpty();
+
+    c.on("2026-04-28");
+
+    assertThat(names("director")).containsExactly("Give an update");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.application.work.worklist;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.engine.meetings.BodyFile;
-import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 
 /**
@@ -68,6 +68,9 @@ sealed interface DatedWork {
   record Own(RequestContext request, AccessScope scope, List<DueRow> recurring)
       implements DatedWork {
 
+    /** How long before it is due a recurring duty becomes a task. */
+    private static final Duration NOTICE = Duration.ofDays(28);
+
     static Own of(RequestContext request, AccessScope scope) {
       List<String> journals =
           Stream.concat(
@@ -84,7 +87,7 @@ sealed interface DatedWork {
               .filter(
                   row ->
                       scope.responsibleParty().contains(TaskOwner.codeFor(row.responsibleParty())))
-              .filter(row -> !request.now().isBefore(Task.startOfNotice(row.dueAt())))
+              .filter(row -> row.dueAt().isBefore(request.now().plus(NOTICE)))
               .toList());
     }
 
