@@ -45,7 +45,10 @@ public record Paper(
 
   /** Whether it only puts the referral with other answers, as every pack does. */
   public boolean repeatsPack() {
-    return drawnFrom.contains(REFERRAL) && draftUntil.isEmpty() && merges.isEmpty();
+    return drawnFrom.size() > 1
+        && drawnFrom.contains(REFERRAL)
+        && draftUntil.isEmpty()
+        && merges.isEmpty();
   }
 
   /** Returns the name of a source step as used in a sentence. */
