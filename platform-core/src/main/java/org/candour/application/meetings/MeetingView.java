@@ -69,7 +69,7 @@ public record MeetingView(
       Map<String, List<String>> outcomeWarnings) {}
 
   /**
-   * How the meeting stands under the body's general rules, apart from any item.
+   * The meeting's status under the body's general rules, apart from any item.
    *
    * @param designatedChair the person due to chair, if the framework points to exactly one
    * @param mayChair those present who may chair

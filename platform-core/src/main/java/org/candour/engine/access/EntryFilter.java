@@ -91,7 +91,7 @@ final class EntryFilter {
     }
   }
 
-  /** Whoever linked two cases may since have lost access to the other. */
+  /** The person who linked two cases may since have lost access to the other. */
   private boolean isOwnOrShared(JournalEntry entry) {
     return !(entry.event() instanceof CaseLinkEvent)
         && (reader.wrote(entry) || reader.isSharedWith(entry));

@@ -95,7 +95,7 @@ public record ReportTask(
         .toList();
   }
 
-  /** Returns the task of whoever a release is with, unless it is no longer needed. */
+  /** Returns the task of the person who has a release, unless it is no longer needed. */
   public static Optional<ReportTask> ofRelease(
       String reference, Assessment assessment, List<JournalEntry> journal, ReleaseStatus release) {
     return isRequired(release, assessment) && RetentionStatus.ended(journal).isEmpty()

@@ -18,8 +18,8 @@ record Leavers(Appointments appointments, Instant now) {
   }
 
   /**
-   * Returns the task as it now stands. Nobody comments in a leaver's place, and a publication goes
-   * back to the owner of its step.
+   * Returns the task with its current owner. Nobody comments in a leaver's place, and a publication
+   * goes back to the owner of its step.
    */
   Optional<Task> reassign(Task task) {
     if (!includes(task.owner())) {

@@ -31,7 +31,7 @@ public record TaskOwner(String code, String name) {
   }
 
   /**
-   * Returns the code of whoever does a party's work. A group cannot own a task, because each member
+   * Returns the code of the owner of a party's work. A group cannot own a task, because each member
    * would leave it to the others, and an outside body has no account.
    */
   public static String codeFor(String partyCode) {

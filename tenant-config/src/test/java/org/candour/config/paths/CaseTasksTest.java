@@ -232,6 +232,17 @@ class CaseTasksTest {
   }
 
   @Test
+  void a_return_that_the_review_went_on_without_is_chased_but_is_not_overdue_work() {
+    decide();
+    c.on("2026-03-10");
+
+    assertThat(tasks("manager"))
+        .filteredOn(task -> task.kind() == Task.Kind.CHASE && task.step().equals("returns"))
+        .singleElement()
+        .matches(task -> task.dueBefore().isEmpty());
+  }
+
+  @Test
   void undated_work_is_given_one_task_at_a_time_and_a_groups_goes_to_the_business_unit() {
     decide();
 

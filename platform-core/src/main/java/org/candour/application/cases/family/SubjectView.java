@@ -51,7 +51,7 @@ public record SubjectView(FamilyMember member, Facts facts) {
         .toList();
   }
 
-  /** Returns a review's criteria as they stand for this person; none if the reader sees none. */
+  /** Returns a review's criteria as evaluated for this person; none if the reader sees none. */
   public List<ReviewStatus.TestReport> tests(ReviewStatus review) {
     return review.tests().isEmpty() ? List.of() : ReviewStatus.tests(review.type(), facts);
   }

@@ -74,5 +74,10 @@ public record PackDispatch(
    * @param obstacle why sending the pack will not complete it; empty if it will
    */
   public record Task(
-      String reference, String review, String step, String name, Optional<String> obstacle) {}
+      String reference,
+      String review,
+      String step,
+      String name,
+      List<String> guidance,
+      Optional<String> obstacle) {}
 }

@@ -53,7 +53,7 @@ record PackPreparer(
     return draft().map(PackRow::number).orElse(packs.size() + 1);
   }
 
-  /** Whether the packs already hold everything, as it now stands. */
+  /** Whether the packs already hold the current version of everything. */
   boolean isUpToDate() {
     return unfinished(packs).isEmpty()
         && (pending().isEmpty() || draft().filter(this::isCurrent).isPresent());

@@ -82,6 +82,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
                         task.review(),
                         task.status().step().id(),
                         task.status().step().taskName(),
+                        task.status().step().labels().guidance(),
                         task.obstacle()))
             .toList(),
         List.copyOf(questions.values()),

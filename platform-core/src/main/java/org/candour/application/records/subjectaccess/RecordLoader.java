@@ -66,7 +66,7 @@ record RecordLoader(RequestContext request) {
     CaseEntryFormatter formatter = view.formatter();
     for (JournalEntry entry : view.history()) {
       if (entry.event() instanceof CaseLinkEvent) {
-        continue; // whoever receives the bundle cannot open the other case
+        continue; // the bundle's recipient cannot open the other case
       }
       List<Passage> answers = new ArrayList<>();
       for (Field field : formatter.fields(entry)) {

@@ -248,7 +248,7 @@ public record WorkListQueries(RequestContext request) {
     return ownerCodes;
   }
 
-  /** Returns who may have to take a step: its owner, or whoever settles a disagreement over it. */
+  /** Returns who may have to take a step: its owner, or the party that settles a disagreement. */
   private static Stream<Owner> stepOwners(Framework framework) {
     return Stream.concat(
         framework.pathways().stream().flatMap(type -> type.steps().stream()).map(Step::owner),

@@ -46,7 +46,8 @@ public record SendPackPanel(
    * @param obstacle why sending will not complete it; empty if it will
    * @param manualUrl the URL for recording that the papers were sent another way
    */
-  public record Task(String name, Link inCase, String obstacle, String manualUrl) {
+  public record Task(
+      String name, List<String> guidance, Link inCase, String obstacle, String manualUrl) {
     /** Returns the URL for attaching a file to the case. */
     public String attachUrl() {
       return inCase.href() + "/files#attach";
@@ -102,9 +103,15 @@ public record SendPackPanel(
     String caseUrl = CaseHeader.url(caller, task.reference());
     return new Task(
         task.name(),
+        task.guidance(),
         Link.to(task.reference(), caseUrl),
         task.obstacle().orElse(""),
         MeetingTaskLinks.manualUrl(caseUrl, task.review(), task.step()));
+  }
+
+  /** Returns the policy's guidance on sending the papers, once for all the cases. */
+  public List<String> guidance() {
+    return tasks.stream().flatMap(task -> task.guidance().stream()).distinct().toList();
   }
 
   /** Returns the message that says truthfully who was emailed. */

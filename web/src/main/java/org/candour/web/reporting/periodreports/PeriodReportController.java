@@ -213,7 +213,7 @@ public class PeriodReportController extends AbstractController {
             options);
   }
 
-  /** Suggests whoever has been asked to write the section, or else usually does. */
+  /** Suggests the person asked to write the section, or else its usual author. */
   private Response showEditor(
       ReportKey key, PeriodReportView report, String id, @Nullable String done) {
     Optional<PersonId> author =

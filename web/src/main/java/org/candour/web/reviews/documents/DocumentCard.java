@@ -7,7 +7,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 
 /**
- * One document of a review, and where it stands.
+ * One document of a review, with its status.
  *
  * @param versions the approved version and the latest; for agencies' documents, the latest of each
  * @param comments how far its comments have come; empty if it has not been circulated

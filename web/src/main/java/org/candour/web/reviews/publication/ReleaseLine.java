@@ -4,7 +4,7 @@ import java.util.List;
 import org.candour.application.reviews.publication.PublicationView;
 
 /**
- * Where one publication stands, for the Report tab.
+ * The status of one publication, for the Report tab.
  *
  * @param progress who has done what with its draft
  */

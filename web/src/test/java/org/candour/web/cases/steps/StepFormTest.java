@@ -73,6 +73,18 @@ class StepFormTest {
   }
 
   @Test
+  void shows_the_policys_guidance() {
+    CaseView view = CasePageFixture.withStep("kent", "rationale-shared").view();
+    Offer offer =
+        view.assessment().reviews().get(0).offers().stream()
+            .filter(each -> each.step().equals("rationale-shared"))
+            .findFirst()
+            .orElseThrow();
+
+    assertTrue(render(view, offer).contains("Do not share case documents."));
+  }
+
+  @Test
   void shows_the_recommendation_that_a_decision_answers() {
     CasePageFixture scenes = CasePageFixture.withStep("stockport", "chair-decision").advance();
     Step.Decision panel = (Step.Decision) scenes.type.step("panel-decision").orElseThrow();

@@ -30,7 +30,12 @@ class SendPackPanelTest {
             List.of(),
             List.of(
                 new PackDispatch.Task(
-                    "T-2026-0001", "review-1", "pack-shared", "Send", Optional.empty())),
+                    "T-2026-0001",
+                    "review-1",
+                    "pack-shared",
+                    "Send",
+                    List.of("Attach the notification."),
+                    Optional.empty())),
             dudley.type.step("pack-shared").orElseThrow().questions(),
             Map.of("referral-form", true, "returns", false),
             1,

@@ -1,0 +1,28 @@
+package org.candour.web.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.web.CasePageFixture;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Guidance on a tab of the case")
+class StepGuidanceTest {
+  @Test
+  void appears_where_its_step_is_done_once_the_step_can_be_done() {
+    CasePageFixture kent = CasePageFixture.withStep("kent", "papers-sent");
+    assertThat(CaseHeader.of(kent.view(), "/meetings").guidance()).isEmpty();
+
+    kent.with(
+        new ProgressEvent.StepDone(
+            "review-1", "summaries-requested", Optional.empty(), Optional.empty(), Map.of()));
+
+    assertThat(CaseHeader.of(kent.view(), "/meetings").guidance())
+        .isNotEmpty()
+        .isEqualTo(kent.type.step("papers-sent").orElseThrow().labels().guidance());
+    assertThat(CaseHeader.of(kent.view(), "/report").guidance()).isEmpty();
+  }
+}
