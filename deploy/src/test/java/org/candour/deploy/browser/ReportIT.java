@@ -130,7 +130,7 @@ class ReportIT extends BrowserTest {
     user.signInAs("Angela Dunn");
     page.navigate(report);
     follow(page, "Record that the report was sent");
-    user.assertShows("The report is signed off");
+    user.assertShows("The report has been sent");
   }
 
   @Test

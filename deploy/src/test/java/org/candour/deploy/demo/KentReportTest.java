@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.reviews.reports.ReportSection;
@@ -142,6 +144,29 @@ class KentReportTest {
         .contains(
             "what-happened", "immediate-safety", "learning", "local-review", "national-review");
     assertThat(report.missingSections()).isEmpty();
+  }
+
+  @Test
+  void accepts_a_drafted_section_that_the_writer_saves_unchanged() {
+    ReportView latest = reports().reduce((earlier, later) -> later).orElseThrow();
+    ReportSection drafted = latest.section("what-happened").orElseThrow();
+    assertThat(drafted.isMissing()).isTrue();
+
+    Outcome<ReportView> saved =
+        fixture
+            .casework
+            .reports()
+            .execute(
+                UNIT,
+                latest.caseView().reference(),
+                new ReportCommand.SaveReportSection(
+                    REVIEW, drafted.id(), Optional.of(drafted.text()), drafted.revision()),
+                CommandOptions.now());
+
+    assertThat(saved).isInstanceOf(Outcome.Done.class);
+    assertThat(reports().reduce((earlier, later) -> later).orElseThrow().missingSections())
+        .extracting(ReportSection::id)
+        .doesNotContain(drafted.id());
   }
 
   @Test

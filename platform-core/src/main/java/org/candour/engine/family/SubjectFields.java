@@ -156,9 +156,11 @@ public record SubjectFields(Framework framework) {
       return Reason.input("member", message + " while " + finding.why() + ".")
           .withRemedy("Answer that question for them.");
     }
-    return Reason.input("member", message + ", because " + finding.why() + ".")
+    return Reason.input(
+            "member",
+            message + ": going by your answers about them, it is not the right type of review.")
         .withRemedy(
             type.otherwise().map(text -> text + " ").orElse("")
-                + "Keep them as a family member here, and make a separate referral for them.");
+                + "Keep them as a family member here. Make a separate referral for them, then link the two cases.");
   }
 }

@@ -120,6 +120,7 @@ public enum FlashMessage {
   REVIEWER_REPLIED("Your reply has been added to the case."),
   NOTE_SHARED("Note added to the case."),
   REPORT_SAVED("Section saved."),
+  REPORT_SENT("The report is recorded as sent."),
   REPORT_SECTION_REQUESTED("Section requested. It is now one of its author’s tasks."),
   PERIOD_REPORT_SENT("Report sent for approval. Its figures are now frozen."),
   REPORT_SUBMITTED("Report sent for sign-off. It is now one of the signer’s tasks."),

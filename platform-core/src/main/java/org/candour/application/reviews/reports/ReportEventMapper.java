@@ -54,7 +54,12 @@ record ReportEventMapper(ReportView report) {
     Optional<ReportSection> section =
         report.section(command.section()).filter(found -> report.canEdit());
     if (section.isPresent()) {
-      if (text.map(section.get().text()::equals).orElse(section.get().edit().isEmpty())) {
+      boolean unchanged =
+          text.map(section.get().text()::equals).orElse(section.get().edit().isEmpty());
+      // A draft that has to be checked counts only once it is saved, even if it needs no change.
+      boolean accepted =
+          section.get().isMissing() && text.filter(saved -> !saved.isEmpty()).isPresent();
+      if (unchanged && !accepted) {
         return List.of();
       }
       SectionedDocument.requireRevision(section.get().revision(), command.revision(), () -> report);

@@ -83,20 +83,12 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
   List<FieldError> errors(Instant now) {
     List<FieldError> errors = new ArrayList<>();
     IntStream.rangeClosed(1, ReferralFamilyForm.SLOTS)
-        .filter(this::isStarted)
+        .filter(this::isSubject)
         .forEach(number -> errors.addAll(errors(number, now)));
     return errors;
   }
 
   private List<FieldError> errors(int number, Instant now) {
-    if (!isSubject(number)) {
-      return List.of(
-          FieldError.input(
-              checkbox(number),
-              "Select “Also a subject of this review” for person "
-                  + number
-                  + ", or clear their harm and dates"));
-    }
     if (family.slot(number).values().isEmpty()) {
       return List.of(
           FieldError.input(
@@ -119,13 +111,21 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
     return errors;
   }
 
-  /** Returns a line for each subject, for the check page. */
+  /**
+   * Returns a line for each subject, and for each person whose answers are left out, for the check
+   * page.
+   */
   List<AnswerLine> summary() {
     return family
         .filledSlots()
-        .filter(this::isSubject)
+        .filter(this::isStarted)
         .mapToObj(
-            number -> new AnswerLine("Person " + number + " is also a subject", summary(number)))
+            number ->
+                isSubject(number)
+                    ? new AnswerLine("Person " + number + " is also a subject", summary(number))
+                    : new AnswerLine(
+                        "Person " + number + " is not a subject",
+                        "What you entered about their harm and dates will not be recorded"))
         .toList();
   }
 

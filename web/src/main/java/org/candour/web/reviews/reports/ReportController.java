@@ -180,7 +180,7 @@ public class ReportController extends AbstractController {
                 PageResponses.redirectTo(
                     url(report),
                     sending.get().isDoneIn(after)
-                        ? FlashMessage.RECORDED
+                        ? FlashMessage.REPORT_SENT
                         : FlashMessage.NOT_COUNTED));
   }
 

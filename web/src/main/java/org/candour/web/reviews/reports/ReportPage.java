@@ -7,6 +7,7 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
 import org.candour.web.cases.CaseHeader;
@@ -18,6 +19,7 @@ import org.candour.web.common.sections.PassageView;
  * View model of a review's whole report, for reading, signing and sending it.
  *
  * @param stage selects the panel beside the report: one of the {@link Stage} names
+ * @param sentOn the date on which it was sent; empty until then
  * @param sending the form that records sending it, while that is outstanding
  * @param actionsHref where its recommendations become actions; empty if there is nothing to do
  * @param letterheadHref the URL for setting the letterhead; empty if the user cannot
@@ -31,6 +33,7 @@ public record ReportPage(
     boolean challenged,
     long submission,
     String dueDate,
+    String sentOn,
     List<SendingForm.View> sending,
     List<Section> sections,
     String actionsHref,
@@ -67,6 +70,7 @@ public record ReportPage(
         report.isChallenged(),
         report.submission().orElse(0L),
         dueDate(report),
+        sentOn(report),
         ReportSending.of(report).map(sending -> SendingForm.view(sending, form)).stream().toList(),
         report.sections().stream()
             .map(
@@ -91,6 +95,14 @@ public record ReportPage(
   static String dueDate(ReportView report) {
     return ReportTask.dueDate(report.review(), report.template())
         .map(LondonTime::format)
+        .orElse("");
+  }
+
+  private static String sentOn(ReportView report) {
+    return report.template().sentAt().stream()
+        .flatMap(id -> report.review().step(id).flatMap(StepStatus::met).stream())
+        .findFirst()
+        .map(when -> LondonTime.format(when.day()))
         .orElse("");
   }
 
