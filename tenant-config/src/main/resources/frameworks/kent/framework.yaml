@@ -677,7 +677,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
-        guidance: ["The safeguarding partners supervise the review's progress and quality. Put any request to the reviewer in writing, from “Reviewer and costs”."]
+        guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing."]
         appoints: independent-reviewer
         phase: Local review, commissioning
         stage: Review
@@ -1167,7 +1167,7 @@ reviews:
           name: Decision on a local review
           hint: The criteria and reasons come from the meeting.
           shows: decision
-          drafted from: [improvements, recurrent-themes, agencies-together, panel-suggested, other-reviews, reasons, more-learning, why-no-more-learning]
+          drafted from: [improvements, recurrent-themes, agencies-together, panel-suggested, one-agency, no-agency, several-areas, institutional-setting, other-reviews, reasons, more-learning, why-no-more-learning]
         national-review:
           name: View on a national review
           hint: Consider whether the case raises issues that are complex or of national importance.
@@ -1261,7 +1261,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
-        guidance: ["The safeguarding partners supervise the review's progress and quality. Put any request to the reviewer in writing, from “Reviewer and costs”."]
+        guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing."]
         appoints: independent-reviewer
         phase: Local review, commissioning
         stage: Review

@@ -80,6 +80,11 @@ public record ReportStatus(
         edits, submission, response, submittedBy, everSigned && !signed, redirection);
   }
 
+  /** Whether it was redirected from its usual signer, and then signed off. */
+  public boolean isSignedByStandIn() {
+    return state() == State.SIGNED_OFF && redirection.isPresent() && redirection.equals(submission);
+  }
+
   /** Returns to whom an event sends a report for sign-off; empty if it is not a submission. */
   public static Optional<PersonId> signerOf(JournalEvent event) {
     if (event instanceof ReportEvent.ReportRedirected redirected) {

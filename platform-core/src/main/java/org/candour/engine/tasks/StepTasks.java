@@ -97,6 +97,11 @@ record StepTasks(
           ? List.of(factory.task(Task.Kind.PREPARE_REPORT, TaskOwner.BUSINESS_UNIT, unsigned.get()))
           : List.of();
     }
+    if (report.isPresent()
+        && ReportStatus.of(review.review(), caseFile.journal()).isSignedByStandIn()) {
+      // The usual signer is away, so the business unit sends it for them.
+      return List.of(factory.task(Task.Kind.DO, TaskOwner.BUSINESS_UNIT, name(status)));
+    }
     // The owner of an escalation level may not be known yet.
     TaskOwner owner =
         owed.stream()

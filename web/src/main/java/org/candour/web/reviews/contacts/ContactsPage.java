@@ -26,6 +26,7 @@ import org.candour.web.common.form.AnswerLine;
  *
  * @param lead the lead contact's name; empty if none is named
  * @param leadUrl empty if the user cannot name one
+ * @param onlySubjects whether the user should add relatives, because only subjects are listed
  * @param additions links for adding people
  * @param otherCases the other cases, among those the user can open, that this family appears in
  */
@@ -35,6 +36,7 @@ public record ContactsPage(
     String lead,
     String leadUrl,
     List<ContactLine> family,
+    boolean onlySubjects,
     List<ContactLine> practitioners,
     List<Link> additions,
     String addPractitionerUrl,
@@ -63,6 +65,8 @@ public record ContactsPage(
         view.lead().map(view::name).orElse(""),
         view.canManage() ? ContactUrls.list(view) + "/lead" : "",
         lines(view, StepItems.ForEach.FAMILY_MEMBER),
+        view.canManage()
+            && caseView.family().relatives().stream().allMatch(caseView.family()::isAnySubject),
         lines(view, StepItems.ForEach.PRACTITIONER),
         additions,
         view.isEditable() ? ContactUrls.list(view) + "/practitioner" : "",
