@@ -227,7 +227,7 @@ paths:
       operationId: listStoredDataOfCase
       tags: [retention]
       summary: List a case's erasable items and preview an erasure
-      description: Business unit only; 404 for others. Items are described without their text.
+      description: Business unit only; 404 for others. Items are described without their text, except that a subject is named.
       parameters:
         - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
       responses:
@@ -541,9 +541,10 @@ components:
       x-record: org.candour.api.records.erasure.StoredDataResponse
     StoredItem:
       x-record: org.candour.api.records.erasure.StoredDataResponse$ItemResponse
-      description: One answer, file or draft that can be erased.
+      description: One answer, file or draft that can be erased, or everything about one of several subjects.
       properties:
-        place: { description: The sequence number of its journal entry. Absent for a draft. }
+        place: { description: The sequence number of its journal entry. Absent for a draft or a subject. }
+        includes: { description: "For a subject, the ids of the items that it selects. Otherwise empty." }
         detail: { description: Who recorded it and when. }
         hidden: { description: Whether the item is hidden from the caller. }
     ErasureImpact:
@@ -556,7 +557,7 @@ components:
     ErasedCopy:
       x-record: org.candour.api.records.erasure.StoredDataResponse$CopyResponse
       properties:
-        label: { description: Where the copy is. It never quotes the text. }
+        label: { description: "Where the copy is. It never quotes the text, but gives the file name of a meeting's paper." }
         fate: { description: The last three are kept. }
     DraftCounts:
       x-record: org.candour.api.records.erasure.StoredDataResponse$DraftCounts
@@ -662,6 +663,7 @@ components:
         names: { description: "Names to consider redacting, from the name fields of the chosen records." }
         professionals: { description: "The partnership's people who are named in the chosen text." }
         omissions: { description: "Material that belongs to the chosen records but must be checked manually." }
+        otherSubjects: { description: "For each other subject of a chosen case, the entries that are about them or name them." }
     BundleFile:
       x-record: org.candour.application.records.subjectaccess.BundlePreview$FileLine
       properties:

@@ -2,6 +2,7 @@ package org.candour.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +17,12 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.EntryBasis;
@@ -27,6 +30,7 @@ import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.Northshire;
 import org.candour.persistence.TestStore;
 
 /** A case that the panel decided with every required member present. */
@@ -37,6 +41,18 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
 
   /** The same, with these options for the decision. */
   public static DecidedCase on(TestStore db, CommandOptions deciding) {
+    return on(db, Northshire.FIRST, deciding, Ballot.AYE, Map.of());
+  }
+
+  /** The same, under a policy, with the nurse's vote and further answers. */
+  public static DecidedCase on(
+      TestStore db,
+      Framework policy,
+      CommandOptions deciding,
+      Ballot nurse,
+      Map<String, Value> more) {
+    Map<String, Value> answers = new HashMap<>(more);
+    answers.put("reasons", new Value.Text("It was serious."));
     PanelFixture before = PanelFixture.appointed(db);
     String reference = referred(before);
     AtInstant starts = new AtInstant(PanelFixture.TEN);
@@ -71,19 +87,28 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
     }
     begins.execute(
         meeting, CommandOptions.now(), new AttendanceCommand.TakeChair(new PersonId("director")));
-    PanelFixture decides = before.minutes(30);
-    decides.execute(
-        meeting,
-        deciding,
-        new AgendaCommand.DecideItem(
-            item,
-            "review",
-            Map.of("reasons", new Value.Text("It was serious.")),
-            List.of(
-                aye("director", "for-council"),
-                aye("inspector", "for-police"),
-                aye("nurse", "for-icb")),
-            Optional.empty()));
+    Casework decides =
+        new Casework(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(policy)),
+            before.minutes(30)::now);
+    done(
+        decides
+            .meetings()
+            .execute(
+                before.user("manager"),
+                "panel",
+                meeting,
+                new AgendaCommand.DecideItem(
+                    item,
+                    "review",
+                    answers,
+                    List.of(
+                        aye("director", "for-council"),
+                        aye("inspector", "for-police"),
+                        new Vote(new PersonId("nurse"), "for-icb", nurse)),
+                    Optional.empty()),
+                deciding));
     return new DecidedCase(before.minutes(60), reference, meeting);
   }
 

@@ -1,11 +1,16 @@
 package org.candour.application;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -15,6 +20,8 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
@@ -64,7 +71,27 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
     return this;
   }
 
+  /** Attaches a file to the return, and returns the entry that holds it. */
+  public long attach(AttachmentService attachments, String name, byte[] content)
+      throws IOException {
+    PanelFixture.done(
+        attachments.attach(
+            at.user("manager"),
+            new AttachmentTarget.InCase(
+                reference,
+                Optional.of(new ReviewStepKey("review-1", "returns")),
+                Optional.of("council")),
+            new IncomingFile(name, new ByteArrayInputStream(content)),
+            CommandOptions.now()));
+    List<JournalEntry> history = seenBy("manager").history();
+    return history.get(history.size() - 1).sequence();
+  }
+
   public void restrict(String... questions) {
+    restrict(Set.of(questions), Set.of());
+  }
+
+  public void restrict(Set<String> questions, Set<Long> files) {
     PanelFixture.done(
         casework()
             .returnChanges()
@@ -72,7 +99,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
                 at.user("manager"),
                 reference,
                 new ReturnChangeCommand.RestrictReturn(
-                    "review-1", "returns", "council", Set.of(questions), Set.of()),
+                    "review-1", "returns", "council", questions, files),
                 CommandOptions.now()));
   }
 

@@ -308,6 +308,23 @@ public final class Northshire {
         framework.administration());
   }
 
+  /** Copies the framework with a date of birth, a date of the incident and serious harm. */
+  public static Framework withHarmAndDates(Framework plain) {
+    Map<String, Field> facts = new LinkedHashMap<>(plain.facts());
+    facts.put("born", personal("born", "Date of birth", FieldKind.DAY));
+    facts.put("incident-on", personal("incident-on", "Date of the incident", FieldKind.DAY));
+    facts.put("seriously-harmed", field("seriously-harmed", "Seriously harmed", FieldKind.YES_NO));
+    return new Framework(
+        plain.edition(),
+        plain.dayCounting(),
+        plain.glossary(),
+        plain.structure(),
+        new Framework.Procedures(
+            facts, plain.reviews(), plain.ofCase(), plain.escalationPaths(), plain.papers()),
+        plain.rulebook(),
+        plain.administration());
+  }
+
   /** The first version, in which members declare that they have no conflict of interest. */
   public static Framework declaring() {
     return having(DECLARES, Map.of());
@@ -339,6 +356,22 @@ public final class Northshire {
                         Optional.ofNullable(tags.get(post.id())).map(Set::of).orElse(Set.of())))
             .toList();
     return having(plain, byId(posts, Post::id), plain.bodies(), plain.access(), plain.papers());
+  }
+
+  /** Copies the framework so that the panel decides by a majority. */
+  public static Framework panelVoting(Framework plain) {
+    Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
+    Constitution panel = plain.bodies().get("panel");
+    bodies.put(
+        "panel",
+        ConstitutionFixture.of(
+            panel.body(),
+            panel.chairRule(),
+            panel.quorum(),
+            panel.quorumRule(),
+            new Majority(Electorate.members(), Majority.Among.VOTING),
+            panel.votingRule()));
+    return having(plain, plain.posts(), bodies, plain.access(), plain.papers());
   }
 
   /** Copies the framework so that the executive has only this agency's seat. */

@@ -375,7 +375,7 @@ public final class CasePageFixture {
     return withTasksOf(
         person,
         List.copyOf(Engine.assignedTasks(caseFile(), visible.assessment(), person)),
-        view(caller, visible.journal(), visible.papers(), visible.assessment()));
+        view(caller, visible.journal(), visible.papers(), visible.assessment(), visible.family()));
   }
 
   /** Returns the whole case, as the business unit sees it. */
@@ -445,6 +445,15 @@ public final class CasePageFixture {
 
   private CaseView view(
       Caller caller, List<JournalEntry> history, List<PaperStatus> papers, Assessment assessment) {
+    return view(caller, history, papers, assessment, Family.of(history, assessment.knownAt()));
+  }
+
+  private CaseView view(
+      Caller caller,
+      List<JournalEntry> history,
+      List<PaperStatus> papers,
+      Assessment assessment,
+      Family family) {
     return new CaseView(
         caller,
         "case",
@@ -457,7 +466,7 @@ public final class CasePageFixture {
         List.of(),
         Map.of("team-member", "A. O'Neill"),
         papers,
-        Family.of(history, assessment.knownAt()).withFacts(assessment.facts(), framework),
+        family.withFacts(assessment.facts(), framework),
         new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
         new CaseView.Permissions(
             List.copyOf(AssignedTask.all(assessment)),

@@ -91,8 +91,32 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     return new CaseSubject(List.of(), Optional.empty());
   }
 
-  /** Extracts the subject from a case's facts, ignoring erased values. */
+  /**
+   * Extracts the subjects from a case's facts, ignoring erased values. If the first has been
+   * erased, the next takes their place.
+   */
   public static CaseSubject of(Facts facts) {
+    List<CaseSubject> people =
+        Stream.concat(
+                isFirstErased(facts) ? Stream.<Facts>empty() : Stream.of(facts),
+                facts.others().values().stream().map(Facts::new))
+            .map(CaseSubject::firstOf)
+            .toList();
+    return new CaseSubject(
+        people.get(0).names, people.get(0).born, people.subList(1, people.size()));
+  }
+
+  /** Whether erasure has left the first of several subjects with no name or date of birth. */
+  public static boolean isFirstErased(Facts facts) {
+    return facts.hasSeveralSubjects()
+        && firstOf(facts).equals(unknown())
+        && facts.values().keySet().stream()
+            .filter(id -> NAME.matcher(id).matches() || isBirth(id))
+            .anyMatch(id -> facts.of(id) instanceof Value.Erased);
+  }
+
+  /** Extracts the first subject alone. */
+  public static CaseSubject firstOf(Facts facts) {
     return new CaseSubject(
         facts.values().keySet().stream()
             .filter(id -> facts.of(id) instanceof Value.Text && NAME.matcher(id).matches())
@@ -104,8 +128,7 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList(),
-        dateOfBirth(facts).map(Value::displayText),
-        facts.others().values().stream().map(own -> of(new Facts(own))).toList());
+        dateOfBirth(facts).map(Value::displayText));
   }
 
   /** Returns the subject's full or partial date of birth, if the facts hold one. */

@@ -25,11 +25,14 @@ import org.candour.domain.journal.JournalEntry;
  *
  * @param relatives everyone but the subject, in the order they were added
  * @param furtherSubjects the facts of the relatives who are also subjects, by member id
+ * @param firstErased whether the first subject has been erased, so that only the others are
+ *     subjects
  */
 public record Family(
     FamilyMember subject,
     List<FamilyMember> relatives,
-    Map<String, Map<String, Value>> furtherSubjects) {
+    Map<String, Map<String, Value>> furtherSubjects,
+    boolean firstErased) {
   /** The member id of the subject. */
   public static final String SUBJECT = Facts.FIRST_SUBJECT;
 
@@ -44,6 +47,14 @@ public record Family(
   public Family {
     relatives = List.copyOf(relatives);
     furtherSubjects = Map.copyOf(furtherSubjects);
+  }
+
+  /** Creates a family whose first subject has not been erased. */
+  public Family(
+      FamilyMember subject,
+      List<FamilyMember> relatives,
+      Map<String, Map<String, Value>> furtherSubjects) {
+    this(subject, relatives, furtherSubjects, false);
   }
 
   /** Creates a family with one subject. */
@@ -119,7 +130,7 @@ public record Family(
   /** Returns a copy whose subjects also have the details that the case's facts hold. */
   public Family withFacts(Facts facts, Framework framework) {
     Map<String, Value> known = new HashMap<>();
-    List<String> names = CaseSubject.of(facts).names();
+    List<String> names = CaseSubject.firstOf(facts).names();
     if (!names.isEmpty()) {
       known.put(FamilyFields.NAME, new Value.Text(names.get(0)));
       known.put(
@@ -153,12 +164,14 @@ public record Family(
                 all.add(new FamilyMember(id, identity));
               }
             });
-    return new Family(subject.with(known), all, facts.others()).withDeathsOfSubjects();
+    return new Family(subject.with(known), all, facts.others(), CaseSubject.isFirstErased(facts))
+        .withDeathsOfSubjects();
   }
 
   /** Returns a copy in which each further subject whose facts say so has died. */
   public Family withDeathsOfSubjects() {
-    return new Family(subject, relatives.stream().map(this::withDeath).toList(), furtherSubjects);
+    return new Family(
+        subject, relatives.stream().map(this::withDeath).toList(), furtherSubjects, firstErased);
   }
 
   private FamilyMember withDeath(FamilyMember relative) {
@@ -184,9 +197,14 @@ public record Family(
     return DIED_FACT.matcher(fact).matches();
   }
 
-  /** Returns every subject, the first one first. */
+  /** Returns every subject who has not been erased, the first one first. */
   public List<FamilyMember> subjects() {
-    return members().stream().filter(this::isAnySubject).toList();
+    return members().stream().skip(firstErased ? 1 : 0).filter(this::isAnySubject).toList();
+  }
+
+  /** Returns the subject after whom the case is named: the first who has not been erased. */
+  public FamilyMember leadingSubject() {
+    return subjects().stream().findFirst().orElse(subject);
   }
 
   /** Whether a member is the first subject or a further one. */

@@ -44,6 +44,14 @@ public record SubjectFields(Framework framework) {
     return askedBy(List.copyOf(framework.reviews().values()));
   }
 
+  /** Returns the ids of the facts that describe one person, and that subjects never share. */
+  public Stream<String> own() {
+    return Stream.concat(
+            all().stream().filter(fact -> !isShared(fact)),
+            framework.facts().values().stream().filter(this::isDetail))
+        .map(Field::id);
+  }
+
   /** Returns the facts to ask for in a case with reviews of these types. */
   public List<Field> askedBy(List<ReviewType> types) {
     return framework.facts().values().stream()
@@ -103,11 +111,7 @@ public record SubjectFields(Framework framework) {
   private Map<String, Value> ownFacts(
       Map<String, Value> ofCase, FamilyMember member, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>();
-    Stream.of(
-            all().stream().filter(fact -> !isShared(fact)).map(Field::id),
-            framework.facts().values().stream().filter(this::isDetail).map(Field::id),
-            ofCase.keySet().stream().filter(CaseSubject::identifies))
-        .flatMap(ids -> ids)
+    Stream.concat(own(), ofCase.keySet().stream().filter(CaseSubject::identifies))
         .forEach(id -> own.put(id, new Value.NotKnown()));
     own.putAll(answers);
     member.name().ifPresent(name -> own.put(FamilyFields.NAME, new Value.Text(name)));

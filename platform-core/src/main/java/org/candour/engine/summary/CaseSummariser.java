@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReleaseKind;
@@ -82,7 +83,7 @@ public final class CaseSummariser {
             .filter(action -> action.review().equals(review.review()))
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
             .toList(),
-        assessment.facts().others().size());
+        CaseSubject.of(assessment.facts()).others().size());
   }
 
   private static ReviewSummary.Decision decision(ReviewOutcome outcome) {

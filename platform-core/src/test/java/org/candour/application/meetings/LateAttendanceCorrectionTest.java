@@ -9,11 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.meetings.MeetingStatus;
@@ -90,5 +95,29 @@ class LateAttendanceCorrectionTest {
     assertEquals(Optional.of("review"), decided.outcome(asking, "manager"));
     assertEquals(Optional.of(MeetingStatus.NOT_SHOWN), decided.outcome(asking, "inspector"));
     assertEquals(Optional.of("review"), decided.outcome(decided.at().casework(), "inspector"));
+  }
+
+  @Test
+  void a_member_cannot_withdraw_an_arrival_that_the_decision_counted(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    PanelFixture at = decided.at();
+    MeetingView view =
+        at.casework().meetings().view(at.user("manager"), "panel", decided.meeting()).orElseThrow();
+    MeetingCommand withdrawal =
+        new AttendanceCommand.CorrectAttendance(
+            view.history().stream()
+                .filter(entry -> entry.event() instanceof Arrived)
+                .findFirst()
+                .orElseThrow()
+                .sequence());
+    CommandOptions options = CommandOptions.now().withVersionTag(view.tag());
+
+    assertInstanceOf(
+        Outcome.Refused.class,
+        at.casework()
+            .meetings()
+            .execute(at.user("inspector"), "panel", decided.meeting(), withdrawal, options));
+    at.execute(decided.meeting(), options, withdrawal);
+    assertEquals(1, decided.corrections().size());
   }
 }

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -88,13 +90,29 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     List<SubjectView> subjects = SubjectView.all(view);
     List<Detail> details = new ArrayList<>();
     if (subjects.size() <= MOST_SUBJECTS_SHOWN) {
-      subjects.forEach(subject -> details.add(new Detail(subject.name(), subject.summary())));
+      LocalDate today = LondonTime.dayOf(view.assessment().about());
+      subjects.forEach(subject -> details.add(ageAndHarm(subject, today)));
     } else {
       details.add(new Detail("Subjects", subjects.size() + " people, listed in the case details"));
     }
     addReview(details, view);
     String names = CaseSubject.of(view.assessment().facts()).label();
     return new CaseIdentity(names.isEmpty() ? view.title() : names, details, false);
+  }
+
+  /** Returns, for example, "Evie, born 14 May 2024" over "Age 2, serious harm". */
+  private static Detail ageAndHarm(SubjectView subject, LocalDate today) {
+    Optional<String> age = subject.age(today);
+    Incident incident = new Incident(subject.facts());
+    Optional<String> harm = incident.harm().filter(kind -> age.isEmpty() || !incident.wasDeath());
+    String value =
+        Stream.concat(age.stream(), harm.stream())
+            .collect(Collectors.joining(", "))
+            .toLowerCase(Locale.UK);
+    return new Detail(
+        subject.member().firstName().orElse(subject.name())
+            + subject.birth().map(", "::concat).orElse(""),
+        value.isEmpty() ? "Subject of the review" : Sentence.capitalise(value));
   }
 
   private static void addReview(List<Detail> details, CaseView view) {

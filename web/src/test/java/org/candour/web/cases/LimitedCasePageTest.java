@@ -34,7 +34,7 @@ class LimitedCasePageTest {
       new BusinessUnitContact(
           "Grace <Field>", "business manager", Optional.of("01632 960 118 ext. 4"));
 
-  private static Optional<ReturnView> request(CaseView view, String agency) {
+  static Optional<ReturnView> request(CaseView view, String agency) {
     return view.assessment().reviews().get(0).steps().stream()
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
         .findFirst()

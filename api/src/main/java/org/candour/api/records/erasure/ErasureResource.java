@@ -91,7 +91,7 @@ public class ErasureResource extends AbstractResource {
       return StoredDataResponse.of(data, Optional.empty());
     }
     Set<String> selected = Set.copyOf(List.of(items.split(",", -1)));
-    if (!data.items().stream().map(StoredData.Item::id).toList().containsAll(selected)) {
+    if (!data.hasAll(selected)) {
       throw InvalidRequestException.of(
           "items", "“items” must be a comma-separated list of ids from this list.");
     }

@@ -12,9 +12,14 @@ public record StoredDataResponse(
     String title, List<ItemResponse> items, Optional<ImpactResponse> impact)
     implements JsonResponse {
 
-  /** One answer, file or draft. */
+  /** One answer, file or draft, or everything about one subject. */
   public record ItemResponse(
-      String id, Optional<Long> place, String label, String detail, boolean hidden) {}
+      String id,
+      Optional<Long> place,
+      String label,
+      String detail,
+      boolean hidden,
+      List<String> includes) {}
 
   /** The side effects of an erasure. */
   public record ImpactResponse(
@@ -55,7 +60,12 @@ public record StoredDataResponse(
             .map(
                 item ->
                     new ItemResponse(
-                        item.id(), item.sequence(), item.label(), item.detail(), item.hidden()))
+                        item.id(),
+                        item.sequence(),
+                        item.label(),
+                        item.detail(),
+                        item.hidden(),
+                        item.includes()))
             .toList();
     return new StoredDataResponse(data.title(), items, impact.map(ImpactResponse::of));
   }

@@ -45,7 +45,8 @@ public class SubjectAccessResource extends AbstractResource {
       List<BundlePreview.FileLine> files,
       List<String> names,
       List<String> professionals,
-      List<String> omissions)
+      List<String> omissions,
+      List<String> otherSubjects)
       implements JsonResponse {}
 
   /** One page of the records that mention a person. */
@@ -73,7 +74,11 @@ public class SubjectAccessResource extends AbstractResource {
             .preview(businessUnit(), selection(json))
             .orElseThrow(ProblemException::notFound);
     return new PreviewResponse(
-        preview.files(), preview.names(), preview.professionals(), preview.omissions());
+        preview.files(),
+        preview.names(),
+        preview.professionals(),
+        preview.omissions(),
+        preview.otherSubjects());
   }
 
   /** The full bundle. */

@@ -1,5 +1,6 @@
 package org.candour.application.cases.family;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,9 +10,11 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 
 /**
@@ -68,13 +71,30 @@ public record SubjectView(FamilyMember member, Facts facts) {
     return incident.harm().map(harm -> harm + day.map(", "::concat).orElse(""));
   }
 
+  /**
+   * Returns text such as "age 7" or "died aged 3 months". If the date of death is not recorded, the
+   * date of the incident stands for it.
+   */
+  public Optional<String> age(LocalDate today) {
+    Incident incident = new Incident(facts);
+    if (!member.hasDied() && !incident.wasDeath()) {
+      return member.ageOn(today).map("age "::concat);
+    }
+    return member
+        .diedOn()
+        .or(() -> incident.date().map(day -> new Value.Moment(new OnDate(day))))
+        .flatMap(day -> member.with(Map.of(FamilyFields.DIED_ON, day)).ageOn(today))
+        .map("died aged "::concat);
+  }
+
+  /** Returns text such as "born 2 May 2019", or "due" for an unborn baby. */
+  public Optional<String> birth() {
+    return member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText());
+  }
+
   /** Returns their date of birth and harm, such as "Born 2 May 2019. Death, 4 March 2026". */
   public String summary() {
-    String born =
-        member
-            .born()
-            .map(day -> (member.isUnborn() ? "Due " : "Born ") + day.displayText())
-            .orElse("Date of birth not known");
+    String born = birth().map(Sentence::capitalise).orElse("Date of birth not known");
     return born + harm().map(". "::concat).orElse("");
   }
 }

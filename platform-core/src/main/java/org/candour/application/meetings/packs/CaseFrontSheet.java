@@ -24,6 +24,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -71,17 +72,14 @@ record CaseFrontSheet(
     List<KnownEntry> entries =
         Journal.of(view.withoutRestricted().history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
-    sections.add(person());
-    if (view.assessment().facts().hasSeveralSubjects()) {
+    List<SubjectView> subjects = SubjectView.all(view);
+    sections.add(person(subjects.get(0)));
+    if (subjects.size() > 1) {
       sections.add(
           new FrontSection(
-              "Subjects of the review",
-              false,
-              SubjectView.all(view).stream()
-                  .map(subject -> new Line(subject.name(), subject.summary()))
-                  .toList()));
+              "Subjects of the review", false, subjects.stream().map(this::subjectLine).toList()));
     }
-    sections.add(incident(entries));
+    sections.add(incident(subjects, entries));
     sections.add(decisionRequired());
     sections.addAll(returns(entries, places));
     List<Line> proceedings = answers(entries, PROCEEDINGS);
@@ -104,14 +102,29 @@ record CaseFrontSheet(
         .toList();
   }
 
-  private FrontSection person() {
-    FamilyMember person = view.family().subject();
+  private Line subjectLine(SubjectView subject) {
+    return new Line(
+        subject.name(),
+        Stream.of(
+                subject
+                    .birth()
+                    .map(born -> Sentence.capitalise(born) + age(subject))
+                    .or(() -> Optional.of("Date of birth not known")),
+                subject.member().sex().map(Sex::label),
+                subject.member().ethnicity(),
+                subject.harm())
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining(". ")));
+  }
+
+  private FrontSection person(SubjectView subject) {
+    FamilyMember person = subject.member();
     List<Line> lines = new ArrayList<>();
     person.otherNames().ifPresent(names -> lines.add(new Line("Also known as", shortened(names))));
     lines.add(
         new Line(
             person.isUnborn() ? "Expected date of birth" : "Date of birth",
-            person.born().map(born -> born.displayText() + age(person)).orElse(NOT_RECORDED)));
+            person.born().map(born -> born.displayText() + age(subject)).orElse(NOT_RECORDED)));
     lines.add(new Line("Sex", person.sex().map(Sex::label).orElse(NOT_RECORDED)));
     lines.add(new Line("Ethnicity", person.ethnicity().orElse(NOT_RECORDED)));
     lines.add(new Line("Reference", view.reference() + ", " + review.type().name()));
@@ -120,17 +133,15 @@ record CaseFrontSheet(
     return new FrontSection(person.displayName(), true, lines);
   }
 
-  private String age(FamilyMember person) {
-    return person
-        .ageOn(LondonTime.dayOf(made))
-        .map(age -> (person.hasDied() ? " (died aged " : " (age ") + age + ")")
-        .orElse("");
+  private String age(SubjectView subject) {
+    return subject.age(LondonTime.dayOf(made)).map(age -> " (" + age + ")").orElse("");
   }
 
   private Optional<String> relatives(boolean inHousehold) {
     List<String> members =
         view.family().relatives().stream()
             .filter(member -> member.inHousehold() == inHousehold)
+            .filter(member -> !member.equals(view.family().leadingSubject()))
             .map(view.family()::nameWithRelationship)
             .toList();
     if (members.isEmpty()) {
@@ -142,12 +153,16 @@ record CaseFrontSheet(
             + (more > 0 ? ", and " + more + " more" : ""));
   }
 
-  private FrontSection incident(List<KnownEntry> entries) {
-    Incident incident = new Incident(view.assessment().facts());
+  private FrontSection incident(List<SubjectView> subjects, List<KnownEntry> entries) {
+    Incident incident = new Incident(subjects.get(0).facts());
     List<Line> lines = new ArrayList<>();
     lines.add(
         new Line(
-            incident.harm().map(harm -> "Date of " + harm.toLowerCase(Locale.UK)).orElse("Date"),
+            incident
+                .harm()
+                .filter(harm -> subjects.size() == 1)
+                .map(harm -> "Date of " + harm.toLowerCase(Locale.UK))
+                .orElse("Date"),
             incident.date().map(LondonTime::format).orElse(NOT_RECORDED)));
     lines.add(new Line("Referral received", review.opened().displayText()));
     quotable(entries)

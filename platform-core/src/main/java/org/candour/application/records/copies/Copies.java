@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.FileTexts;
@@ -26,8 +27,10 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -36,6 +39,8 @@ import org.candour.engine.retention.RetentionStatus;
  * the erasure applies the same plan, so the two cannot disagree.
  */
 public final class Copies {
+  private static final String ATTACHED_FILE = "Attached file";
+
   private final RequestContext request;
   private final FileTexts fileTexts;
   private final CaseRow row;
@@ -143,7 +148,8 @@ public final class Copies {
             (event, answer, value) ->
                 ReportQuotations.quotes(value, Map.of(row.id(), lostTexts))
                     ? new Value.Erased()
-                    : redact(event, value, false)));
+                    : redact(event, value, false)),
+        file -> ATTACHED_FILE);
     boolean held = RetentionStatus.hold(journal).isPresent();
     for (SurveyComment comment : SurveyComment.in(request, matter.id(), journal)) {
       if (words.isInOtherText(comment.answer().answer())) {
@@ -190,7 +196,39 @@ public final class Copies {
                           event instanceof BusinessEvent.OfItem of ? of.item() : answer.field())
                       || itemAboutCase(event).isPresent();
               return redact(event, value, tied);
-            }));
+            }),
+        file -> paperTitle(body, journal, file));
+  }
+
+  /** The file's name is left out if the meeting lists a case that the user has no access to. */
+  private String paperTitle(String body, List<JournalEntry> journal, JournalEntry file) {
+    for (Map.Entry<String, List<JournalEntry>> meeting : MeetingRecords.in(journal).entrySet()) {
+      if (meeting.getValue().contains(file)) {
+        boolean readable =
+            meeting.getValue().stream()
+                .flatMap(entry -> caseOfItem(entry.event()).stream())
+                .allMatch(request::hasAccess);
+        return ATTACHED_FILE
+            + (readable ? " “" + BusinessEvent.text(file.event(), AttachedFile.NAME) + "”" : "")
+            + request
+                .tx()
+                .meetings()
+                .find(request.partnership(), body, meeting.getKey())
+                .map(
+                    held ->
+                        " for the meeting on "
+                            + LondonTime.format(LondonTime.dayOf(held.startsAt())))
+                .orElse("");
+      }
+    }
+    return ATTACHED_FILE;
+  }
+
+  private static Optional<String> caseOfItem(JournalEvent event) {
+    if (event instanceof AgendaEvent.ItemListed item) {
+      return Optional.of(item.caseId());
+    }
+    return event instanceof BusinessEvent.ItemRaised raised ? raised.caseId() : Optional.empty();
   }
 
   private Optional<String> itemAboutCase(JournalEvent event) {
@@ -230,8 +268,10 @@ public final class Copies {
     return BusinessEvent.text(file, AttachedFile.NAME) + "\n" + contentOf(file);
   }
 
-  private void addElsewhere(String id, JournalCopies copies) {
-    copies.eraseFiles(file -> words.hasDetails() && words.isInOtherText(nameAndContent(file)));
+  private void addElsewhere(
+      String id, JournalCopies copies, Function<JournalEntry, String> fileTitle) {
+    copies.eraseFiles(
+        file -> words.hasDetails() && words.isInOtherText(nameAndContent(file)), fileTitle);
     add(id, copies);
   }
 

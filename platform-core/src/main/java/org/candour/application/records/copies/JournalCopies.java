@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -179,8 +180,8 @@ final class JournalCopies {
     }
   }
 
-  void eraseFiles(Predicate<JournalEvent> isCopy) {
-    files(isCopy).forEach(file -> addFile(file, "Attached file, wherever it is shown"));
+  void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {
+    files(isCopy).forEach(file -> addFile(file, title.apply(file) + ", wherever it is shown"));
   }
 
   void listFiles(Predicate<JournalEvent> mayBeCopy) {

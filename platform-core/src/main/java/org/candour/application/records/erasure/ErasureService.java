@@ -106,8 +106,9 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   private static StoredData eraseItems(
       CommandContext context, ErasureScope scope, ErasureCommand.EraseItems command) {
-    List<Inventory.Target> chosen = require(context.request(), scope).select(command.items());
-    if (chosen.isEmpty() || chosen.size() < command.items().size()) {
+    Inventory inventory = require(context.request(), scope);
+    List<Inventory.Target> chosen = inventory.select(command.items());
+    if (chosen.isEmpty() || !inventory.view().hasAll(command.items())) {
       Reason missing =
           Reason.integrity("items", "Select items that are still stored. Nothing was erased.");
       throw RollbackException.refused(missing);

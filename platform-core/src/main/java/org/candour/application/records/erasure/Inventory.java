@@ -3,6 +3,7 @@ package org.candour.application.records.erasure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.returns.ReturnKey;
@@ -16,8 +17,18 @@ import org.candour.domain.journal.JournalSubject;
  *
  * @param subject the id of the scope's main journal
  * @param journal that journal's entries
+ * @param groups the items that stand for several targets
  */
-record Inventory(String title, String subject, List<JournalEntry> journal, List<Target> targets) {
+record Inventory(
+    String title,
+    String subject,
+    List<JournalEntry> journal,
+    List<Target> targets,
+    List<StoredData.Item> groups) {
+
+  Inventory(String title, String subject, List<JournalEntry> journal, List<Target> targets) {
+    this(title, subject, journal, targets, List.of());
+  }
 
   /** An item and the data that erasing it removes. */
   sealed interface Target {
@@ -47,10 +58,12 @@ record Inventory(String title, String subject, List<JournalEntry> journal, List<
   record SurveyComments(StoredData.Item item, List<SurveyComment> comments) implements Target {}
 
   StoredData view() {
-    return new StoredData(title, targets.stream().map(Target::item).toList());
+    return new StoredData(
+        title, Stream.concat(groups.stream(), targets.stream().map(Target::item)).toList());
   }
 
   List<Target> select(Set<String> ids) {
-    return targets.stream().filter(target -> ids.contains(target.item().id())).toList();
+    Set<StoredData.Item> chosen = Set.copyOf(view().select(ids).items());
+    return targets.stream().filter(target -> chosen.contains(target.item())).toList();
   }
 }

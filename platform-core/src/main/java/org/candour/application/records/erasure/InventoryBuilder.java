@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.family.SubjectAnswers;
 import org.candour.application.common.command.StoredNames;
 import org.candour.application.common.journal.JournalFormat;
 import org.candour.application.common.journal.Redactor;
@@ -46,6 +48,7 @@ import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -127,7 +130,51 @@ record InventoryBuilder(RequestContext request) {
               comments));
     }
     return new Inventory(
-        "Case " + opened.row().reference(), caseId, opened.journal().entries(), targets);
+        "Case " + opened.row().reference(),
+        caseId,
+        opened.journal().entries(),
+        targets,
+        subjects(view, opened.journal().entries(), targets));
+  }
+
+  /** One item for each of several subjects. It names them, so that the wrong one is not erased. */
+  private static List<StoredData.Item> subjects(
+      CaseView view, List<JournalEntry> journal, List<Inventory.Target> targets) {
+    List<FamilyMember> subjects = view.family().subjects();
+    if (subjects.size() < 2) {
+      return List.of();
+    }
+    List<StoredData.Item> items = new ArrayList<>();
+    for (FamilyMember subject : subjects) {
+      SubjectAnswers answers = new SubjectAnswers(view, journal, subject.id());
+      Predicate<Erasure> isTheirs =
+          value -> answers.includes(journal.get((int) value.place() - 1), value.field());
+      List<String> theirs =
+          targets.stream()
+              .filter(
+                  target ->
+                      target instanceof Inventory.Values stored
+                          && stored.values().stream().allMatch(isTheirs))
+              .map(target -> target.item().id())
+              .toList();
+      if (!theirs.isEmpty()) {
+        items.add(
+            new StoredData.Item(
+                "subject." + subject.id(),
+                Optional.empty(),
+                "Everything about "
+                    + subject.displayName()
+                    + " (subject "
+                    + (subjects.indexOf(subject) + 1)
+                    + ")",
+                "Their details, their own facts and contact with them: "
+                    + Plural.count(theirs.size(), "item")
+                    + ". The review goes on without them.",
+                false,
+                theirs));
+      }
+    }
+    return items;
   }
 
   private Optional<Inventory.Target> draftReturn(

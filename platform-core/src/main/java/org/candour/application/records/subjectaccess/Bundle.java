@@ -73,6 +73,7 @@ public final class Bundle {
       String path = path(++recordNumber, id);
       write(zip, path, held.title(), passages(held));
       index.addRecord(held, selection.isWhole(id), path);
+      index.addOtherSubjects(held.otherSubjects(selection.query()));
       for (HeldRecord.Attachment attachment : held.files()) {
         String fileId = attachment.file().id();
         if (selection.omittedFiles().contains(fileId)) {

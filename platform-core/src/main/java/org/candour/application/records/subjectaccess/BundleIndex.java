@@ -17,6 +17,7 @@ final class BundleIndex {
   private final List<List<String>> records = new ArrayList<>();
   private final List<List<String>> files = new ArrayList<>();
   private final List<String> omissions = new ArrayList<>();
+  private final List<String> otherSubjects = new ArrayList<>();
   private final Set<String> omittedFiles = new HashSet<>();
 
   BundleIndex(boolean redacted) {
@@ -26,6 +27,13 @@ final class BundleIndex {
   void addRecord(HeldRecord held, boolean whole, String path) {
     records.add(List.of(held.title(), whole ? "Whole record" : "Extracts", path));
     omissions.addAll(held.omissions());
+  }
+
+  /** These notes are for the business unit, so the copy that is sent does not have them. */
+  void addOtherSubjects(List<String> notes) {
+    if (!redacted) {
+      otherSubjects.addAll(notes);
+    }
   }
 
   void addFile(int number, FileView file, HeldRecord held, String status) {
@@ -59,6 +67,10 @@ final class BundleIndex {
     passages.add(new Passage.Answer("Searched for", query.describe()));
     passages.add(new Passage.Heading("Records"));
     passages.add(new Passage.Table("Records", List.of("Record", "Included", "Document"), records));
+    if (!otherSubjects.isEmpty()) {
+      passages.add(new Passage.Heading("About other subjects"));
+      passages.add(new Passage.Points(otherSubjects));
+    }
     String heading = redacted ? "Attachments to redact by hand" : "Attachments";
     passages.add(new Passage.Heading(heading));
     passages.add(

@@ -8,9 +8,14 @@ import java.util.List;
  * @param names from the name fields of the chosen records, other than the requester's
  * @param professionals the partnership's people who are named in the chosen text
  * @param omissions what belongs to the chosen records but must be checked by hand
+ * @param otherSubjects for each other subject of a chosen case, the parts that concern them
  */
 public record BundlePreview(
-    List<FileLine> files, List<String> names, List<String> professionals, List<String> omissions) {
+    List<FileLine> files,
+    List<String> names,
+    List<String> professionals,
+    List<String> omissions,
+    List<String> otherSubjects) {
 
   /**
    * An attachment.

@@ -14,6 +14,7 @@ import org.candour.domain.criteria.CaseSubject;
  * @param subject whom it is about
  * @param knownNames the names that were entered in its name fields
  * @param omissions what belongs to it but must be checked by hand
+ * @param subjects each subject of a case that has several
  */
 record HeldRecord(
     RecordId id,
@@ -22,7 +23,20 @@ record HeldRecord(
     List<RecordSection> sections,
     List<Attachment> files,
     List<String> knownNames,
-    List<String> omissions) {
+    List<String> omissions,
+    List<SubjectSections> subjects) {
+
+  /** Creates a record that is about one person at most. */
+  HeldRecord(
+      RecordId id,
+      String title,
+      CaseSubject subject,
+      List<RecordSection> sections,
+      List<Attachment> files,
+      List<String> knownNames,
+      List<String> omissions) {
+    this(id, title, subject, sections, files, knownNames, omissions, List.of());
+  }
 
   /** A file, with the case or meeting from which it is opened. */
   record Attachment(AttachmentTarget where, FileView file) {}
@@ -36,7 +50,16 @@ record HeldRecord(
         sections.stream().flatMap(section -> section.extract(query).stream()).toList(),
         files.stream().filter(attachment -> query.matches(attachment.file().name())).toList(),
         knownNames,
-        List.of());
+        List.of(),
+        subjects);
+  }
+
+  /** Says which parts concern each subject other than the requester. */
+  List<String> otherSubjects(PersonQuery requester) {
+    return subjects.stream()
+        .filter(other -> !requester.isSubject(other.person().identity()))
+        .map(other -> other.describe(this))
+        .toList();
   }
 
   List<Passage> passages() {

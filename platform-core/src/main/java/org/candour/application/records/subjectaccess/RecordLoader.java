@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectAnswers;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
@@ -44,6 +45,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -64,6 +66,7 @@ record RecordLoader(RequestContext request) {
     List<RecordSection> sections = new ArrayList<>();
     List<String> names = new ArrayList<>();
     CaseEntryFormatter formatter = view.formatter();
+    Map<JournalEntry, String> titles = new LinkedHashMap<>();
     for (JournalEntry entry : view.history()) {
       if (entry.event() instanceof CaseLinkEvent) {
         continue; // whoever receives the bundle cannot open the other case
@@ -76,11 +79,13 @@ record RecordLoader(RequestContext request) {
         }
         names(field, value).forEach(names::add);
       }
-      sections.add(
+      RecordSection section =
           section(
               formatter.of(entry),
               familyMemberIn(entry, view) + candidateIn(entry) + auditSubjectIn(entry, view),
-              answers));
+              answers);
+      sections.add(section);
+      titles.put(entry, section.title());
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
@@ -112,7 +117,25 @@ record RecordLoader(RequestContext request) {
         sections,
         files,
         names,
-        omissions);
+        omissions,
+        subjects(view, titles));
+  }
+
+  private static List<SubjectSections> subjects(CaseView view, Map<JournalEntry, String> titles) {
+    List<FamilyMember> subjects = view.family().subjects();
+    if (subjects.size() < 2) {
+      return List.of();
+    }
+    return subjects.stream()
+        .map(
+            subject ->
+                new SubjectSections(
+                    subject,
+                    titles.keySet().stream()
+                        .filter(new SubjectAnswers(view, view.history(), subject.id())::includesAny)
+                        .map(titles::get)
+                        .collect(Collectors.toSet())))
+        .toList();
   }
 
   /** The comments in a course's surveys. They are unattributed, but may name a person. */

@@ -25,6 +25,11 @@ record RecordSection(
     return titleSearched && query.matches(title);
   }
 
+  /** Returns "Entry 4" for an entry, and otherwise the whole title. */
+  String shortTitle() {
+    return title.replaceFirst("(?s)^(Entry \\d+):.*", "$1");
+  }
+
   /** The searched texts: one for each answer, and one for each row of a table. */
   Stream<String> texts() {
     return content.stream().flatMap(RecordSection::texts);

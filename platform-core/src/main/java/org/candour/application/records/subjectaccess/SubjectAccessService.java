@@ -83,6 +83,7 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
     Set<String> names = new HashSet<>();
     Set<String> professionals = new HashSet<>();
     List<String> omissions = new ArrayList<>();
+    List<String> otherSubjects = new ArrayList<>();
     for (RecordId id : selection.records().keySet()) {
       HeldRecord held = reader.load(id, selection, PREVIEW);
       for (HeldRecord.Attachment attachment : held.files()) {
@@ -96,13 +97,15 @@ public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachm
       names.addAll(held.knownNames());
       professionals.addAll(namedIn(held, people));
       omissions.addAll(held.omissions());
+      otherSubjects.addAll(held.otherSubjects(selection.query()));
     }
     professionals.removeAll(names);
     return new BundlePreview(
         List.copyOf(files.values()),
         suggestions(names, selection.query()),
         suggestions(professionals, selection.query()),
-        omissions);
+        omissions,
+        otherSubjects);
   }
 
   private static Set<String> namedIn(HeldRecord held, List<String> people) {

@@ -68,8 +68,10 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
             ? CountedRow.matching(live, row -> viewpoint.canOpen(row.review()))
             : List.of();
     String headline = headline(live, counting);
+    String people = counting.people(live, "under way").map(" "::concat).orElse("");
     if (open.isEmpty()) {
-      return Chart.empty(TOPIC, headline, "A review is drawn only for those who can open it.");
+      return Chart.empty(
+          TOPIC, headline, "A review is drawn only for those who can open it." + people);
     }
     List<String> phases = new ArrayList<>(List.of(FIRST_PHASE));
     List<CountedRow> drawn = open.stream().limit(MAX_BARS).toList();
@@ -79,7 +81,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
         (bars.stream().anyMatch(bar -> bar.target().isPresent())
                 ? "A dashed line marks each review’s own target."
                 : "No target is set.")
-            + counting.people(live, "under way").map(" "::concat).orElse("")
+            + people
             + (open.size() > MAX_BARS
                 ? " The " + MAX_BARS + " oldest are drawn, and the table has the rest."
                 : "")

@@ -58,7 +58,11 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
                 List.of(
                     CountedRow.matching(met, row -> !isLate(row)),
                     CountedRow.matching(met, TimelinessChart::isLate)));
-    String note = (leftOut + " " + own.note()).strip();
+    String people =
+        counts.get(0).withheld()
+            ? ""
+            : own.counting().people(met, "counted here").map(text -> text + " ").orElse("");
+    String note = (people + (leftOut + " " + own.note()).strip()).strip();
     if (met.isEmpty() || counts.get(0).withheld()) {
       return Chart.empty(
           topic, "The number on time is withheld, because it could reveal a single review", note);

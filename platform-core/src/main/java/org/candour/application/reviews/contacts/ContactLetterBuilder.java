@@ -85,7 +85,7 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
         "our review of how services worked with "
             + (to.id().equals(Family.SUBJECT)
                 ? "you"
-                : view.caseView().family().subject().firstName().orElse("your family"));
+                : view.caseView().family().leadingSubject().firstName().orElse("your family"));
     String support =
         to.detail(ContactFields.ADVOCATE).isPresent()
             ? "Your advocate is welcome to join you."

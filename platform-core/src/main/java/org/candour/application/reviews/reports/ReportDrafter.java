@@ -198,7 +198,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
   }
 
   private List<List<String>> subject() {
-    FamilyMember subject = record.family().subject();
+    FamilyMember subject = record.family().leadingSubject();
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Name", subject.name().orElse(NOT_RECORDED)));
     subject.otherNames().ifPresent(names -> rows.add(List.of("Also known as", names)));

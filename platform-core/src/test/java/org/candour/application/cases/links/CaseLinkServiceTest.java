@@ -1,16 +1,28 @@
 package org.candour.application.cases.links;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.SearchScenario;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseLinkCommand;
@@ -21,6 +33,13 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.records.audittrail.CaseExportService;
+import org.candour.application.records.audittrail.TreeHeadSigner;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseLinkEvent.Relation;
@@ -29,8 +48,12 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
+import org.candour.proof.SigningKey;
+import org.candour.proof.TreeHeadDirectory;
+import org.candour.proof.Verify;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @OnDatabase
 @DisplayName("A link between cases")
@@ -163,5 +186,60 @@ class CaseLinkServiceTest {
     done(execute(at, "manager", first, new UnlinkCase(mistaken)));
     assertThat(refusal(link(at, first, mistaken))).contains("opened by mistake");
     assertThat(refusal(link(at, mistaken, first))).contains("mistake");
+  }
+
+  @Test
+  void is_in_an_export_that_verifies_and_never_in_a_subject_access_bundle(
+      TestStore db, @TempDir Path folder) throws IOException {
+    SearchScenario scenario = SearchScenario.on(db);
+    PanelFixture at = scenario.panel();
+    String first = scenario.refer("Evie Hartwell", "A fall.");
+    String second = newCase(at, first);
+    TreeHeadSigner signer =
+        new TreeHeadSigner(
+            db.store(), SigningKey.generate(), new TreeHeadDirectory(folder), at::now);
+    CaseExportService exports =
+        new CaseExportService(
+            db.store(), new ReferenceDataCache(new StubPolicyTextService()), at::now, signer);
+    String secondId = read(at, "manager", second).view().id();
+
+    for (TenantUser reader : List.of(scenario.manager(), scenario.conflictedColleague(second))) {
+      byte[] zip = exports.ofCase(reader, first).orElseThrow().content().array();
+      ByteArrayOutputStream report = new ByteArrayOutputStream();
+      Path file = Files.write(folder.resolve("case.zip"), zip);
+      int result = Verify.run(List.of(file.toString()), new PrintStream(report, true, UTF_8));
+      assertThat(result).as(report.toString(UTF_8)).isEqualTo(Verify.HOLDS);
+      if (reader.equals(scenario.manager())) {
+        assertThat(textOf(zip)).contains(second);
+      } else {
+        assertThat(textOf(zip)).doesNotContain(second, secondId, "case-linked");
+      }
+    }
+
+    ByteArrayOutputStream bundle = new ByteArrayOutputStream();
+    Selection whole =
+        new Selection(
+            new PersonQuery(List.of("Evie Hartwell"), Optional.empty()),
+            Map.of(new RecordId(RecordId.Kind.CASE, first), Selection.Scope.WHOLE),
+            Set.of());
+    at.casework()
+        .subjectAccess()
+        .bundle(scenario.manager(), whole, List.of(), scenario.attachments())
+        .orElseThrow()
+        .writeTo(bundle);
+    assertThat(textOf(bundle.toByteArray())).contains(first).doesNotContain(second);
+  }
+
+  /** Returns the content of a zip file, including that of its Word documents. */
+  private static String textOf(byte[] bytes) throws IOException {
+    StringBuilder text = new StringBuilder();
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        byte[] content = zip.readAllBytes();
+        text.append(
+            entry.getName().endsWith(".docx") ? textOf(content) : new String(content, UTF_8));
+      }
+    }
+    return text.toString();
   }
 }

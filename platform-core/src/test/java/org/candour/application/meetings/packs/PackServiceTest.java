@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
+import org.candour.application.Siblings;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
@@ -64,6 +66,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.family.Family;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.proof.ByteString;
@@ -383,6 +386,55 @@ class PackServiceTest {
         .contains(
             RestrictableReturn.OPEN, "Part of this return is withheld", "Received, page " + page)
         .doesNotContain("neighbour", "Covert");
+  }
+
+  @Test
+  void has_a_restricted_file_only_for_those_who_decide(TestStore db) throws IOException {
+    Fixture ground = Fixture.withCouncilsReturn(db);
+    AttachmentService attachments =
+        new AttachmentService(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(ground.framework())),
+            ground.panel()::now,
+            VAULT);
+    ground
+        .council()
+        .attach(attachments, "Letter.txt", "Dear panel.".getBytes(StandardCharsets.UTF_8));
+    long file =
+        ground
+            .council()
+            .attach(
+                attachments,
+                "Informant.txt",
+                "The lodger told us.".getBytes(StandardCharsets.UTF_8));
+    ground.council().restrict(Set.of(), Set.of(file));
+    ground.makes();
+
+    assertThat(ground.text("nurse", 1, 1, 99)).contains("Letter.txt", "Informant.txt");
+    assertThat(ground.text("auditor", 1, 1, 99))
+        .contains("Letter.txt")
+        .doesNotContain("Informant", "lodger");
+  }
+
+  @Test
+  void the_front_sheet_gives_each_subjects_age_and_harm(TestStore db) {
+    Fixture plain = Fixture.on(db);
+    Siblings siblings = Siblings.in(plain.panel(), RESTRICTED, plain.reference());
+    Fixture ground =
+        new Fixture(plain.panel(), plain.reference(), plain.of(), siblings.framework());
+    ground.makes();
+
+    assertThat(frontSheet(ground.seenBy("manager", 1)))
+        .contains(
+            "Date of birth: 14 May 2023 (died aged 2)",
+            "Evie Hartwell: Born 14 May 2023 (died aged 2). Death, 6 January 2026",
+            "Oscar Hartwell: Born 3 September 2018 (age 7). Male. Serious harm, 6 January 2026");
+
+    siblings.erase(Family.SUBJECT);
+    assertThat(ground.seenBy("manager", 1).cover().frontSheet())
+        .extracting(section -> section.heading())
+        .contains("Oscar Hartwell")
+        .doesNotContain("Subjects of the review", "Name not known");
   }
 
   @Test

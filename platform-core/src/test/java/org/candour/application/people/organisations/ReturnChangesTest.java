@@ -22,6 +22,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
@@ -337,5 +338,47 @@ class ReturnChangesTest {
                 named.history().size(), "name", new Value.Text("Robin Nash")));
 
     asked.assertMailed("jo@school.example", "Action needed: Search your records again");
+  }
+
+  @Test
+  void agencies_are_told_to_search_again_when_a_subject_is_added_or_renamed(TestStore db) {
+    Asked asked = Asked.on(db);
+
+    asked
+        .unit()
+        .onCase(
+            asked.reference(),
+            new FamilyCommand.AddRelative(Map.of("name", new Value.Text("Oscar Ash"))));
+    assertThat(asked.unit().mails()).as("a relative").isEmpty();
+
+    asked
+        .unit()
+        .onCase(
+            asked.reference(),
+            new FamilyCommand.RecordSubject("relative-1", Map.of("child", new Value.YesNo(true))));
+    assertThat(asked.unit().mails())
+        .singleElement()
+        .asString()
+        .contains("jo@school.example", "We have added a person")
+        .doesNotContain("Oscar");
+
+    asked
+        .unit()
+        .onCase(
+            asked.reference(),
+            new FamilyCommand.RecordSubject("relative-1", Map.of("died", new Value.YesNo(true))));
+    assertThat(asked.unit().mails()).as("a change of harm").isEmpty();
+
+    asked
+        .unit()
+        .onCase(
+            asked.reference(),
+            new FamilyCommand.ChangeFamilyMember(
+                "relative-1", Map.of("name", new Value.Text("Oscar Nash"))));
+    assertThat(asked.unit().mails())
+        .singleElement()
+        .asString()
+        .contains("We have corrected the name")
+        .doesNotContain("Oscar");
   }
 }

@@ -78,4 +78,32 @@ class TimelinessChartTest {
     assertThat(svg.split("<circle", -1)).hasSize(4);
     assertThat(svg).contains("Limit: 15 days", "Limit: 15 working days");
   }
+
+  @Test
+  void says_how_many_people_the_reviews_are_about_if_one_has_several() {
+    ReviewSummary one = review("A", Unit.DAY, MET);
+    ReviewSummary three =
+        new ReviewSummary(
+            "B",
+            "B",
+            one.review(),
+            one.kind(),
+            one.type(),
+            one.typeName(),
+            one.concept(),
+            RECEIVED,
+            one.decision(),
+            one.limit(),
+            one.signedOff(),
+            one.published(),
+            one.ended(),
+            one.position(),
+            List.of(),
+            List.of(),
+            2);
+
+    assertThat(chart(DUE, one, three).note())
+        .contains("2 reviews counted here are about 4 people.");
+    assertThat(chart(DUE, one).note()).doesNotContain("people");
+  }
 }

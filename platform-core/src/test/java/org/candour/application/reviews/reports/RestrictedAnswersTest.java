@@ -7,18 +7,29 @@ import static org.candour.application.RestrictableReturn.OPEN;
 import static org.candour.application.RestrictableReturn.SECRET;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
+import org.candour.application.SearchScenario;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
+import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReleaseKind;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.publication.ReleasableFiles;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -129,5 +140,42 @@ class RestrictedAnswersTest {
         .isInstanceOf(Outcome.Refused.class)
         .asString()
         .contains("an agency has restricted");
+  }
+
+  @Test
+  void in_a_file_is_neither_offered_nor_accepted_for_publication(TestStore db) throws IOException {
+    sent(db);
+    AttachmentService attachments =
+        new SearchScenario(at.decided().at(), council.reference(), at.decided().meeting())
+            .attachments();
+    byte[] secret = SECRET.getBytes(StandardCharsets.UTF_8);
+    long open = council.attach(attachments, "Letter.txt", OPEN.getBytes(StandardCharsets.UTF_8));
+    long restricted = council.attach(attachments, "Source.txt", secret);
+    long copy = council.attach(attachments, "Copy.txt", secret);
+    council.restrict(Set.of(), Set.of(restricted));
+
+    CaseView view = council.seenBy("manager");
+    ReviewStatus review = view.assessment().reviews().get(0);
+    PublicationRules rules =
+        new PublicationRules(
+            ReleaseKind.REVIEW,
+            false,
+            Optional.empty(),
+            List.of(),
+            false,
+            Optional.empty(),
+            review.type().rule());
+    ReleasableFiles files = ReleasableFiles.of(review, "returns", rules, view.history());
+
+    assertThat(files.all(Optional.empty()))
+        .extracting(ReleasableFiles.Releasable::sequence)
+        .containsExactly(open);
+    assertThat(
+            files.problemsWith(
+                new PublicationEvent.ReleasePrepared(
+                    REVIEW, "returns", Optional.empty(), List.of(copy), List.of(), Map.of())))
+        .singleElement()
+        .asString()
+        .contains("an agency has restricted it");
   }
 }

@@ -117,7 +117,7 @@ public record LimitedCasePage(
       return subjectName(view).orElse(view.title());
     }
     String family =
-        view.family().members().size() == view.family().subjects().size()
+        view.family().relatives().stream().allMatch(view.family()::isAnySubject)
             ? ""
             : " and their family";
     return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
@@ -160,8 +160,9 @@ public record LimitedCasePage(
 
   private static Optional<Person> subject(SubjectView each, CaseView view) {
     CaseSubject subject = CaseSubject.of(each.facts());
+    boolean several = view.family().subjects().size() > 1;
     String role =
-        view.assessment().facts().hasSeveralSubjects()
+        several
             ? "A subject of the review" + each.harm().map(". "::concat).orElse("")
             : "The subject of the review";
     String otherNames =
@@ -170,9 +171,10 @@ public record LimitedCasePage(
             .map(other -> ". Also known as " + other)
             .collect(Collectors.joining());
     String address = each.member().address().map(text -> ". " + text).orElse("");
-    String born = subject.born().map(day -> "born " + day).orElse("");
+    String born = each.birth().orElse("");
     return subject.names().stream()
         .findFirst()
+        .or(() -> Optional.of(each.name()).filter(name -> several))
         .map(name -> new Person(name, born, role + otherNames + address));
   }
 
@@ -199,7 +201,7 @@ public record LimitedCasePage(
 
   /** Omits the names and date of birth, which the page already shows. */
   private static List<AnswerLine> details(CaseView view) {
-    CaseSubject subject = CaseSubject.of(view.assessment().facts());
+    CaseSubject subject = CaseSubject.firstOf(view.assessment().facts());
     return KnownFactsPage.of(view).facts().stream()
         .filter(
             line ->

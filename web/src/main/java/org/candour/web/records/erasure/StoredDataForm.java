@@ -100,11 +100,11 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
   }
 
   private static Control<Set<String>> selection(StoredData stored) {
-    List<String> ids = stored.items().stream().map(StoredData.Item::id).toList();
+
     return Control.checkboxes(ITEMS)
         .required("Select what to erase")
         .check(
-            ids::containsAll, "An item that you selected is no longer stored. Check your selection")
+            stored::hasAll, "An item that you selected is no longer stored. Check your selection")
         .map(Set::copyOf);
   }
 
@@ -119,7 +119,7 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
     return new FormPage(
         "erasure/stored-check.vm",
         layout("Permanently erase this data?", stored),
-        view(stored.filter(item -> selected.contains(item.id())), ImpactSummary.of(impact)));
+        view(stored.select(selected), ImpactSummary.of(impact)));
   }
 
   private Page layout(String title, StoredData stored) {

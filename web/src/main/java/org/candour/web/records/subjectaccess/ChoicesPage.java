@@ -11,6 +11,7 @@ public record ChoicesPage(
     List<FormData.HiddenField> carried,
     List<Checkbox> files,
     List<String> omissions,
+    List<String> otherSubjects,
     List<Checkbox> names,
     List<Checkbox> professionals) {
 
@@ -31,6 +32,7 @@ public record ChoicesPage(
                 SubjectAccessForm.REVIEWED)),
         preview.files().stream().map(file -> checkbox(file, fields)).toList(),
         preview.omissions(),
+        preview.otherSubjects(),
         checkboxes(preview.names(), ticked),
         checkboxes(preview.professionals(), ticked));
   }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.journal.EntryBasis;
@@ -15,6 +16,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -114,5 +116,31 @@ class AttendanceFormTest {
                 .validate())
         .extracting(FieldError::control)
         .containsExactly("where-" + present, "attendee", "attends-as", "chair", "declared");
+  }
+
+  @Test
+  void offers_to_withdraw_an_arrival_only_to_those_who_record_attendance() {
+    MeetingView asScrutineer =
+        new MeetingView(
+            kent.caller(PrimaryRole.SCRUTINEER),
+            meeting.framework(),
+            meeting.status(),
+            meeting.seats(),
+            meeting.maySit(),
+            meeting.caseItems(),
+            meeting.names(),
+            meeting.history(),
+            meeting.tag(),
+            meeting.agenda(),
+            meeting.closed(),
+            meeting.expected(),
+            meeting.details(),
+            meeting.general(),
+            meeting.permissions());
+
+    assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, FormData.empty()))
+        .contains("Withdraw the arrival");
+    assertThat(MeetingPages.html(kent, asScrutineer, CasePageFixture.NOW, FormData.empty()))
+        .doesNotContain("Withdraw the arrival");
   }
 }

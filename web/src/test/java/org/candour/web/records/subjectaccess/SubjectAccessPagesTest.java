@@ -50,7 +50,8 @@ class SubjectAccessPagesTest {
             List.of(new BundlePreview.FileLine("f1", "Notes.pdf", "1 MB", "T-1", true)),
             List.of("Bo <Reed>", "Cy Reed"),
             List.of("Dr Lee"),
-            List.of());
+            List.of(),
+            List.of("T-1 is also about Bo <Reed>."));
 
     assertThat(
             TestPageRenderer.page(
@@ -58,6 +59,7 @@ class SubjectAccessPagesTest {
         .contains(
             "id=\"omit-1\" name=\"omit\"",
             "T-1, 1 MB",
+            "T-1 is also about Bo &lt;Reed&gt;.",
             "value=\"Bo &lt;Reed&gt;\" checked",
             "id=\"name-2\" name=\"redact\"",
             "id=\"professional-1\" name=\"redact\"")

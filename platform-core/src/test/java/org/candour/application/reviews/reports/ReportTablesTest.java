@@ -1,0 +1,82 @@
+package org.candour.application.reviews.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.candour.application.DecidedCase;
+import org.candour.application.Siblings;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.engine.Northshire;
+import org.candour.engine.family.Family;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("The tables of a report")
+class ReportTablesTest {
+  private static List<List<String>> rows(ReportFixture at) {
+    return at
+        .casework()
+        .reports()
+        .paper(at.user("manager"), at.decided().reference(), ReportFixture.REVIEW)
+        .orElseThrow()
+        .passages()
+        .stream()
+        .flatMap(
+            passage ->
+                passage instanceof Passage.Table table ? table.rows().stream() : Stream.empty())
+        .toList();
+  }
+
+  @Test
+  void list_each_subject_whose_gaps_are_checked_apart(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    Siblings siblings = Siblings.in(decided.at(), ReportFixture.policy(), decided.reference());
+    ReportFixture at = new ReportFixture(decided, siblings.framework());
+    String none = "Not recorded";
+
+    assertThat(rows(at))
+        .contains(
+            List.of("Evie Hartwell", "14 May 2023", "Death, 6 January 2026", none, none, none),
+            List.of(
+                "Oscar Hartwell",
+                "3 September 2018",
+                "Serious harm, 6 January 2026",
+                "Male",
+                none,
+                none));
+    assertThat(at.view("manager").section("family").orElseThrow().gaps())
+        .extracting(SectionGap::text)
+        .contains(
+            "Sex, ethnicity and disability not recorded for Evie Hartwell",
+            "Ethnicity and disability not recorded for Oscar Hartwell");
+
+    siblings.erase(Family.SUBJECT);
+    assertThat(rows(at)).contains(List.of("Name", "Oscar Hartwell"));
+  }
+
+  @Test
+  void say_who_disagreed_with_the_decision_and_why(TestStore db) {
+    Framework policy = Northshire.panelVoting(ReportFixture.policy());
+    DecidedCase decided =
+        DecidedCase.on(
+            db,
+            policy,
+            CommandOptions.now(),
+            Ballot.NO,
+            Map.of(DecisionEvent.DISSENT, new Value.Text("Nothing is new.")));
+
+    assertThat(rows(new ReportFixture(decided, policy)))
+        .contains(List.of("Who disagreed", "nurse: Nothing is new."));
+  }
+}

@@ -1,0 +1,88 @@
+package org.candour.web.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.overview.LimitedCasePage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The pages of a case about two siblings")
+class SiblingPagesTest {
+  private static final Value YES = new Value.YesNo(true);
+  private static final Value NO = new Value.YesNo(false);
+
+  private final CasePageFixture kent =
+      CasePageFixture.withStep("kent", "agency-summaries")
+          .referredWith(
+              Map.of(
+                  "child-name",
+                  new Value.Text("Evie Hartwell"),
+                  "born",
+                  day("2023-03-10"),
+                  "incident-on",
+                  day("2026-02-20"),
+                  "died",
+                  YES))
+          .with(
+              new FamilyEvent.RelativeAdded(
+                  "relative-1",
+                  Map.of(
+                      "name",
+                      new Value.Text("Oscar Hartwell"),
+                      "born",
+                      day("2018-09-03"),
+                      "address",
+                      new Value.Text("4 Refuge Row"),
+                      "do-not-contact",
+                      YES)))
+          .with(
+              new FamilyEvent.SubjectRecorded(
+                  "relative-1", Map.of("died", NO, "seriously-harmed", YES)));
+
+  private static Value day(String day) {
+    return new Value.Moment(new OnDate(LocalDate.parse(day)));
+  }
+
+  @Test
+  void have_a_banner_with_each_childs_age_and_harm() {
+    CaseIdentity banner = CaseIdentity.of(kent.view());
+
+    assertThat(banner.name()).isEqualTo("Evie Hartwell and Oscar Hartwell");
+    assertThat(banner.details())
+        .startsWith(
+            new CaseIdentity.Detail("Evie, born 10 March 2023", "Died aged 2"),
+            new CaseIdentity.Detail("Oscar, born 3 September 2018", "Age 7, serious harm"));
+  }
+
+  @Test
+  void tell_an_agency_who_each_child_is_but_not_their_harm_or_an_unsafe_address() {
+    PersonId contact = kent.advance().contactFor("education");
+    kent.declare(contact);
+    CaseView view = kent.seenBy(contact);
+
+    assertThat(
+            TestPageRenderer.page(
+                "cases/limited.vm",
+                Page.of(view.caller(), MenuSection.CASES, "Information request")
+                    .withoutNavigation(),
+                LimitedCasePage.of(
+                    view,
+                    LimitedCasePageTest.request(view, "education").stream().toList(),
+                    Optional.empty())))
+        .containsSubsequence(
+            "Evie Hartwell", "born 10 March 2023", "Oscar Hartwell", "born 3 September 2018")
+        .doesNotContain("Death", "Serious harm", "Refuge Row");
+  }
+}
