@@ -114,7 +114,9 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     person.doNotContact(),
                     person.details())
                 : person);
-    if (person(Family.SUBJECT).isEmpty()) {
+    if (family.firstErased()) {
+      all.removeIf(person -> person.id().equals(Family.SUBJECT));
+    } else if (person(Family.SUBJECT).isEmpty()) {
       contact(Family.SUBJECT, 0, Map.of(), family).ifPresent(all::add);
     }
     return new Contacts(all, promises);

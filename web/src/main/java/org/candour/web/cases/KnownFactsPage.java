@@ -50,7 +50,8 @@ public record KnownFactsPage(
             .filter(field -> view.assessment().facts().recordedValue(field.id()).isPresent())
             .toList();
     List<SubjectView> subjects = SubjectView.all(view);
-    boolean several = subjects.size() > 1;
+    // A further subject keeps their own section after the first has been erased.
+    boolean several = view.assessment().facts().hasSeveralSubjects();
     return new KnownFactsPage(
         head,
         AnswerLine.of(fields, view.assessment().facts().values()),

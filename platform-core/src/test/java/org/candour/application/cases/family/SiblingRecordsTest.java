@@ -16,6 +16,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.records.copies.Copy;
@@ -34,7 +35,9 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
+import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -140,10 +143,17 @@ class SiblingRecordsTest {
   @Test
   void lose_everything_about_the_first_subject_in_one_act(TestStore db) {
     open(db);
+    siblings.execute(new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(false))));
     siblings.execute(
         new CorrectionCommand.Correct(4, "name", new Value.Text("Evie Rose Hartwell")));
     eraseAndKeep(Family.SUBJECT, "Oscar Hartwell", "Evie", "Rose", "Eve Hartwell", "2023-05-14");
-    assertThat(siblings.view().family().subject().name()).isEmpty();
+    CaseView after = siblings.view();
+    assertThat(after.family().subject().name()).isEmpty();
+    assertThat(
+            Contacts.of(Journal.of(after.history()))
+                .withSubject(after.family())
+                .person(Family.SUBJECT))
+        .isEmpty();
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.candour.application.SearchScenario;
+import org.candour.application.Siblings;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.TenantUser;
@@ -22,6 +23,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.subjectaccess.Selection.Scope;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Result;
+import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.jspecify.annotations.Nullable;
@@ -237,5 +239,29 @@ class SubjectAccessTest {
         .extracting(ListRows.AccessLogRow::part)
         .containsExactlyInAnyOrder(
             "search", "preparing a bundle", "bundle downloaded", "redacted copy downloaded");
+  }
+
+  @Test
+  void says_what_is_about_a_sibling_in_the_full_bundle_but_not_in_the_copy_that_is_sent(
+      TestStore db) throws IOException {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings siblings = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
+    Selection selection =
+        new Selection(
+            new PersonQuery(List.of("Evie Hartwell"), Optional.empty()),
+            Map.of(caseId(at.reference()), Scope.WHOLE),
+            Set.of());
+
+    for (List<String> redact : List.of(List.<String>of(), List.of("Oscar Hartwell"))) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      siblings
+          .casework()
+          .subjectAccess()
+          .bundle(at.manager(), selection, redact, at.attachments())
+          .orElseThrow()
+          .writeTo(out);
+      assertThat(unzip(out.toByteArray()).toString().contains("is also about"))
+          .isEqualTo(redact.isEmpty());
+    }
   }
 }

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -58,5 +63,39 @@ class StoredDataFormTest {
   @Test
   void is_not_found_for_an_entry_that_has_no_items() {
     assertThatThrownBy(() -> offered("5")).isInstanceOf(NotFoundException.class);
+  }
+
+  @Test
+  void lists_what_a_subject_includes_and_confirms_exactly_those_items() {
+    StoredData.Item subject =
+        new StoredData.Item(
+            "subject.relative-1",
+            Optional.empty(),
+            "Everything about Oscar",
+            "",
+            false,
+            List.of("name"));
+    StoredData stored =
+        new StoredData(
+            "Case",
+            List.of(subject, item("name", Optional.of(4L)), item("other", Optional.of(5L))));
+    StoredDataForm.View view =
+        new StoredDataForm.View(
+            "Case",
+            "/erasure",
+            "/",
+            stored.select(Set.of(subject.id())).items(),
+            ImpactSummary.NONE);
+    Page layout =
+        Page.of(
+            CasePageFixture.all().findFirst().orElseThrow().caller(),
+            MenuSection.SETTINGS,
+            "Erase");
+
+    assertThat(
+            TestPageRenderer.html(
+                FormFlow.of(form -> new FormPage("erasure/stored-check.vm", layout, view)).show()))
+        .contains("Everything about Oscar", "value=\"name\"")
+        .doesNotContain("value=\"subject.relative-1\"", "value=\"other\"");
   }
 }
