@@ -13,6 +13,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.family.FamilyFields;
 
 /** What a case records about the death or harm. Facts and questions are recognised by their ids. */
 public record Incident(Facts facts) {
@@ -43,6 +44,11 @@ public record Incident(Facts facts) {
 
   public Optional<LocalDate> date() {
     return matching(DATE).flatMap(value -> value.moment().stream()).map(EventTime::day).findFirst();
+  }
+
+  /** Whether {@link #date} is a recorded date of death. A person can die days after an incident. */
+  public boolean isDatedByDeath() {
+    return facts.of(FamilyFields.DIED_ON).moment().isPresent();
   }
 
   /** Returns the account in a referral's answers, or else its first narrative answer. */

@@ -82,7 +82,10 @@ public record ReportStatus(
 
   /** Whether it was redirected from its usual signer, and then signed off. */
   public boolean isSignedByStandIn() {
-    return state() == State.SIGNED_OFF && redirection.isPresent() && redirection.equals(submission);
+    Optional<PersonId> standIn = redirection.flatMap(entry -> signerOf(entry.event()));
+    return state() == State.SIGNED_OFF
+        && standIn.isPresent()
+        && standIn.equals(submission.flatMap(entry -> signerOf(entry.event())));
   }
 
   /** Returns to whom an event sends a report for sign-off; empty if it is not a submission. */

@@ -156,13 +156,13 @@ record CaseFrontSheet(
   private FrontSection incident(List<SubjectView> subjects, List<KnownEntry> entries) {
     Incident incident = new Incident(subjects.get(0).facts());
     List<Line> lines = new ArrayList<>();
+    incident
+        .harm()
+        .filter(harm -> subjects.size() == 1)
+        .ifPresent(harm -> lines.add(new Line("Harm", harm)));
     lines.add(
         new Line(
-            incident
-                .harm()
-                .filter(harm -> subjects.size() == 1)
-                .map(harm -> "Date of " + harm.toLowerCase(Locale.UK))
-                .orElse("Date"),
+            incident.isDatedByDeath() ? "Date of death" : "Date of the incident",
             incident.date().map(LondonTime::format).orElse(NOT_RECORDED)));
     lines.add(new Line("Referral received", review.opened().displayText()));
     quotable(entries)

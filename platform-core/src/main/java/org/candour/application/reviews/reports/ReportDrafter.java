@@ -8,15 +8,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
@@ -88,10 +92,32 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
     details.addAll(
         positionOfAnswers(details),
         answers.stream()
-            .map(answer -> List.of(SectionTextDrafter.label(answer, answers), answer.text()))
+            .map(
+                answer ->
+                    List.of(SectionTextDrafter.label(answer, answers), forEachSubject(answer)))
             .toList());
     tables.add(0, new Passage.Table(section.name(), ReportSection.DETAIL_COLUMNS, details));
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
+  }
+
+  /** A fact that differs between the subjects is given for each of them. */
+  private String forEachSubject(ReviewAnswer answer) {
+    if (answer.origin() != ReviewAnswer.Origin.FACT
+        || !record.answers().facts().hasSeveralSubjects()) {
+      return answer.text();
+    }
+    Map<String, Facts> subjects = record.answers().facts().bySubject();
+    Field fact = answer.field();
+    Map<String, String> byName = new LinkedHashMap<>();
+    for (FamilyMember subject : record.family().subjects()) {
+      Facts own = subjects.getOrDefault(subject.id(), Facts.none());
+      byName.put(subject.displayName(), fact.displayText(own.of(fact.id())));
+    }
+    return Set.copyOf(byName.values()).size() == 1
+        ? byName.values().iterator().next()
+        : byName.entrySet().stream()
+            .map(each -> each.getKey() + ": " + each.getValue())
+            .collect(Collectors.joining("; "));
   }
 
   /** The case's own dates, such as the incident's, come before those of the review. */

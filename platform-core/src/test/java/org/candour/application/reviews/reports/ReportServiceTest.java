@@ -364,6 +364,10 @@ class ReportServiceTest {
                     new ReportCommand.SignOffReport(REVIEW, amended.submission().orElseThrow())))
                 .state())
         .isEqualTo(State.SIGNED_OFF);
+    assertThat(at.view("manager").caseView().tasks())
+        .filteredOn(shown -> shown.task().step().equals("notice"))
+        .singleElement()
+        .matches(shown -> shown.task().owner().isBusinessUnit());
   }
 
   @Test
