@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.candour.application.DecidedCase;
 import org.candour.application.Siblings;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Value;
@@ -60,6 +61,14 @@ class ReportTablesTest {
         .contains(
             "Sex, ethnicity and disability not recorded for Evie Hartwell",
             "Ethnicity and disability not recorded for Oscar Hartwell");
+
+    siblings.execute(
+        new FamilyCommand.RecordSubject(Siblings.OSCAR, Map.of("abuse", new Value.YesNo(false))));
+    assertThat(rows(at))
+        .contains(
+            List.of(
+                "Abuse or neglect is known or suspected",
+                "Evie Hartwell: Yes; Oscar Hartwell: No"));
 
     siblings.erase(Family.SUBJECT);
     assertThat(rows(at)).contains(List.of("Name", "Oscar Hartwell"));
