@@ -1,6 +1,8 @@
 package org.candour.engine.actions;
 
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.CaseFile;
@@ -30,7 +32,7 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
 
   /**
    * Returns whether the action is assigned to this person. If it has a named assignee, it is theirs
-   * alone.
+   * alone until they leave the agency.
    *
    * @param hasCaseAccess whether the person has access to the case
    */
@@ -39,8 +41,18 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
         && authority.represents(person, action.agency())
         && action
             .person()
+            .filter(named -> authority.represents(named, action.agency()))
             .map(person::equals)
             .orElseGet(() -> hasCaseAccess || isDefaultOwner(person, action.agency()));
+  }
+
+  /** Returns those who have left an agency. Their actions pass to the agency as a whole. */
+  public Set<PersonId> leavers(String agency) {
+    return authority.appointments().all().stream()
+        .filter(appointment -> appointment.agency().equals(agency))
+        .map(Appointment::person)
+        .filter(person -> !authority.represents(person, agency))
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether the person is responsible for an agency's actions without being named. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -91,8 +92,14 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   }
 
   private static String assignedToCaller(ActionAccessScope scope, List<Object> values) {
-    values.add(scope.person().value());
-    return "(a.person in ('', ?) and " + in("a.agency", scope.agencies(), values) + ")";
+    StringJoiner any = new StringJoiner(" or ", "(", ")").setEmptyValue("false");
+    for (String agency : new TreeSet<>(scope.agencies())) {
+      List<String> people = new ArrayList<>(List.of("", scope.person().value()));
+      scope.leavers().getOrDefault(agency, Set.of()).forEach(leaver -> people.add(leaver.value()));
+      values.add(agency);
+      any.add("a.agency = ? and " + in("a.person", people, values));
+    }
+    return any.toString();
   }
 
   /**

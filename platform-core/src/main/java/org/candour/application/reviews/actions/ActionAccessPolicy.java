@@ -162,6 +162,7 @@ public record ActionAccessPolicy(RequestContext request) {
         agencies,
         agencies.stream()
             .filter(agency -> owners.isDefaultOwner(request.person(), agency))
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        agencies.stream().collect(Collectors.toMap(agency -> agency, owners::leavers)));
   }
 }

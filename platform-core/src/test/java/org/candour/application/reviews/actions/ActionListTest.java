@@ -19,6 +19,8 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.AppointmentRow;
+import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.domain.criteria.Value;
@@ -144,6 +146,43 @@ class ActionListTest {
             other + " " + action);
       }
     }
+  }
+
+  @Test
+  void pass_to_the_agency_when_the_person_named_leaves_it(TestStore db) {
+    Agreed all = Agreed.on(db);
+    PersonId teacher = new PersonId("teacher");
+    all.panel()
+        .onCase(
+            "manager",
+            all.reference(),
+            new ActionCommand.AgreeActions(
+                "review-1",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("Train the staff."),
+                List.of(all.action("Hold a briefing.", "schools", Optional.of(teacher), 40))));
+    assertEquals(List.of("action-1"), all.ownOf("head"));
+
+    db.run(
+        tx -> {
+          AppointmentRow row = tx.appointments().of(db.here(), teacher).get(0);
+          tx.appointments()
+              .change(
+                  db.here(),
+                  AppointmentRowFixture.of(
+                      row.id(),
+                      row.person(),
+                      row.agency(),
+                      row.kind(),
+                      row.body(),
+                      row.holding(),
+                      row.from(),
+                      Optional.of(row.from())));
+        });
+
+    assertEquals(List.of("action-1", "action-3"), all.ownOf("head"));
+    assertEquals(List.of(), all.ownOf("clerk"));
   }
 
   @Test

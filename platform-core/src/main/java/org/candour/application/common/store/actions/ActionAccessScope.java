@@ -1,6 +1,7 @@
 package org.candour.application.common.store.actions;
 
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Set;
 import org.candour.domain.tenancy.PersonId;
 
@@ -12,6 +13,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param parties the codes of the parties through which they have access to other cases
  * @param agencies the agencies that they represent
  * @param answers those agencies for which they are responsible without being named
+ * @param leavers for each of their agencies, the people who have left it
  */
 public record ActionAccessScope(
     PersonId person,
@@ -19,10 +21,12 @@ public record ActionAccessScope(
     Set<String> parties,
     LocalDate day,
     Set<String> agencies,
-    Set<String> answers) {
+    Set<String> answers,
+    Map<String, Set<PersonId>> leavers) {
   public ActionAccessScope {
     parties = Set.copyOf(parties);
     agencies = Set.copyOf(agencies);
     answers = Set.copyOf(answers);
+    leavers = Map.copyOf(leavers);
   }
 }
