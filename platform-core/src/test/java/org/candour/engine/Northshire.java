@@ -175,6 +175,15 @@ public final class Northshire {
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
 
+  /** The first version, with a case duty for the director to notify a death. */
+  public static Framework notifyingDeaths() {
+    StepGuard died = new StepGuard(Optional.of(DIED), List.of());
+    return withCaseDuties(
+        FIRST,
+        PathwayFixtures.duty("death", "Notify the death", "NS-K-01", PathwayFixtures.DIRECTOR, died)
+            .step());
+  }
+
   /** A variant in which the panel's chair rule has this enforcement level. */
   static Framework withChairEnforcement(Enforcement level) {
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR.at(level));

@@ -13,6 +13,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.tasks.Task;
 
 /**
  * One subject of a case, as far as the reader may see them.
@@ -40,6 +41,14 @@ public record SubjectView(FamilyMember member, Facts facts) {
             .map(FamilyMember::displayName)
             .toList();
     return names.isEmpty() ? Optional.empty() : Optional.of("About " + Sentence.and(names) + ".");
+  }
+
+  /** Returns the same for a task. */
+  public static Optional<String> about(Task task, CaseView view) {
+    return view.assessment()
+        .review(task.review())
+        .flatMap(review -> review.step(task.step()))
+        .flatMap(step -> about(step, view));
   }
 
   /** Returns the steps that are outstanding because of this person. */

@@ -17,6 +17,8 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.Family;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
@@ -43,17 +45,22 @@ public record AssignmentNotifier(
       return;
     }
     List<JournalEntry> earlier = all.subList(0, all.size() - entries.size());
-    Set<String> before =
+    Set<Assignment> before =
         known.or(() -> before(earlier)).stream()
-            .flatMap(then -> new CaseTasks(caseFile(earlier), then).all().stream())
-            .filter(task -> isEmailed(task, context.now()))
-            .map(Task::code)
+            .flatMap(
+                then ->
+                    new CaseTasks(caseFile(earlier), then)
+                        .all().stream()
+                            .filter(task -> isEmailed(task, context.now()))
+                            .flatMap(task -> assignments(task, then).stream()))
             .collect(Collectors.toSet());
     Map<Boolean, List<Task>> byNovelty =
         new CaseTasks(caseFile(all), after)
             .all().stream()
                 .filter(task -> isEmailed(task, context.now()))
-                .collect(Collectors.partitioningBy(task -> !before.contains(task.code())));
+                .collect(
+                    Collectors.partitioningBy(
+                        task -> !before.containsAll(assignments(task, after))));
     List<Task> continuing = byNovelty.getOrDefault(false, List.of());
     String place = Long.toString(entries.get(entries.size() - 1).sequence());
     TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
@@ -77,6 +84,21 @@ public record AssignmentNotifier(
         .forEach(
             entry ->
                 reminded((AgenciesAsked) entry.event(), continuing, recipients, entry.sequence()));
+  }
+
+  /** A task for one subject. A duty that comes to be about another person is announced again. */
+  private record Assignment(String task, String subject) {}
+
+  private static List<Assignment> assignments(Task task, Assessment assessment) {
+    return assessment
+        .review(task.review())
+        .flatMap(review -> review.step(task.step()))
+        .map(StepStatus::subjects)
+        .filter(subjects -> task.kind() == Task.Kind.DO && !subjects.isEmpty())
+        .orElse(List.of(Family.SUBJECT))
+        .stream()
+        .map(subject -> new Assignment(task.code(), subject))
+        .toList();
   }
 
   /**

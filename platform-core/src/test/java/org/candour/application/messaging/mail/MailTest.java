@@ -15,17 +15,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.MailCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
@@ -34,8 +38,10 @@ import org.candour.application.common.store.PersonRow;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.Northshire;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -67,15 +73,17 @@ class MailTest {
   }
 
   private static String referred(PanelFixture at, Instant when) {
+    return referred(at, casework(at, when));
+  }
+
+  private static String referred(PanelFixture at, Casework casework) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "rapid",
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("Alex fell.")));
-    return done(casework(at, when)
-            .cases()
-            .refer(at.user("officer"), referral, CommandOptions.now()))
+    return done(casework.cases().refer(at.user("officer"), referral, CommandOptions.now()))
         .reference();
   }
 
@@ -91,8 +99,11 @@ class MailTest {
 
   /** Returns all emails sent at this time. */
   private static List<RenderedMail> sent(PanelFixture at, Instant when) {
+    return sent(at, outgoing(at, when));
+  }
+
+  private static List<RenderedMail> sent(PanelFixture at, MailOutbox outbox) {
     List<RenderedMail> all = new ArrayList<>();
-    MailOutbox outbox = outgoing(at, when);
     Optional<RenderedMail> next = outbox.next(at.db().here());
     while (next.isPresent()) {
       all.add(next.get());
@@ -130,6 +141,48 @@ class MailTest {
         lines(mails));
     assertThat(mails.toString()).contains(reference).doesNotContain("Alex");
     assertEquals(List.of(), sent(panel, minutes(30)), "once");
+  }
+
+  @Test
+  void a_notice_is_announced_for_each_subject_whom_it_comes_to_concern(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director");
+    ReferenceDataCache policy =
+        new ReferenceDataCache(new StubPolicyTextService(Northshire.notifyingDeaths()));
+    Casework casework = new Casework(db.store(), policy, () -> NOW);
+    MailOutbox outbox = new MailOutbox(db.store(), policy, () -> minutes(3));
+    String reference = referred(panel, casework);
+    Function<CaseCommand, List<String>> mailsAfter =
+        command -> {
+          done(
+              casework
+                  .cases()
+                  .execute(panel.user("manager"), reference, command, CommandOptions.now()));
+          return lines(sent(panel, outbox));
+        };
+    Map<String, Value> died = Map.of("child", new Value.YesNo(true), "died", new Value.YesNo(true));
+    List<String> notice = List.of("director: Action needed: Notify the death (case)");
+    assertThat(mailsAfter.apply(new ReviewCommand.RecordFacts(died))).containsAll(notice);
+    for (String name : List.of("Oscar Quill", "Ivy Quill")) {
+      CaseCommand add = new FamilyCommand.AddRelative(Map.of("name", new Value.Text(name)));
+      assertThat(mailsAfter.apply(add)).isEmpty();
+    }
+
+    assertThat(mailsAfter.apply(new FamilyCommand.RecordSubject("relative-1", died)))
+        .as("while the first notice is outstanding")
+        .isEqualTo(notice);
+
+    done(
+        casework
+            .cases()
+            .execute(
+                panel.user("director"),
+                reference,
+                new ProgressCommand.DoStep(
+                    ReviewType.OF_CASE, "death", Optional.empty(), Optional.empty(), Map.of()),
+                CommandOptions.now()));
+    assertThat(mailsAfter.apply(new FamilyCommand.RecordSubject("relative-2", died)))
+        .as("after it was given")
+        .isEqualTo(notice);
   }
 
   @Test

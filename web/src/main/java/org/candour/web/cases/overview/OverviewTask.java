@@ -41,11 +41,7 @@ public record OverviewTask(String name, String href, String button, String detai
         task.dueBefore()
             .map(LondonTime::lastDay)
             .map(day -> introduction(task, day.isBefore(today)) + CaseDates.full(day, today) + ".");
-    Optional<String> about =
-        view.assessment()
-            .review(task.review())
-            .flatMap(review -> review.step(task.step()))
-            .flatMap(step -> SubjectView.about(step, view));
+    Optional<String> about = SubjectView.about(task, view);
     return new OverviewTask(
         task.name(),
         new TaskLinks(view).url(task),

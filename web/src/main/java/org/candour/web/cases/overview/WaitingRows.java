@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -45,11 +46,15 @@ record WaitingRows(
               task.review(),
               task.step(),
               named ? task.owner().label() : "",
-              task.name(),
+              what(task),
               OverviewTask.due(task, view));
       groups.computeIfAbsent(shared, same -> new ArrayList<>()).add(task);
     }
     return groups.entrySet().stream().map(group -> row(group.getKey(), group.getValue())).toList();
+  }
+
+  private String what(Task task) {
+    return task.name() + SubjectView.about(task, view).map(". "::concat).orElse("");
   }
 
   private WaitingRow row(Shared shared, List<Task> tasks) {

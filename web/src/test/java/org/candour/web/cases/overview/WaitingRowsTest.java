@@ -9,6 +9,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
@@ -52,6 +54,35 @@ class WaitingRowsTest {
     assertThat(rows.get(0).reminder().get(0).fields())
         .filteredOn(field -> field.name().equals("agencies"))
         .containsExactly(new WaitingRow.Field("agencies", agency));
+  }
+
+  @Test
+  void says_whom_a_task_is_about_if_the_case_has_several_subjects() {
+    Value yes = new Value.YesNo(true);
+    CasePageFixture fixture = CasePageFixture.withStep("kent", "agency-summaries");
+    CaseView view =
+        fixture
+            .referredWith(Map.of("died", new Value.YesNo(false)))
+            .with(
+                new FamilyEvent.RelativeAdded(
+                    "relative-1", Map.of("name", new Value.Text("Noah Tremlett"))),
+                new FamilyEvent.SubjectRecorded(
+                    "relative-1", Map.of("died", yes, "looked-after", yes)))
+            .view();
+    List<Task> notice =
+        view.tasks().stream()
+            .map(VisibleTask::task)
+            .filter(task -> task.step().equals("care-death-notice"))
+            .toList();
+
+    assertThat(
+            new WaitingRows(
+                    view,
+                    CaseOverviewService.Background.NONE,
+                    new ReturnsPageBuilder(view, Map.of(), Map.of(), true))
+                .of(notice))
+        .singleElement()
+        .matches(row -> row.what().endsWith(". About Noah Tremlett."));
   }
 
   private static List<Task> returns(CaseView view) {
