@@ -3287,6 +3287,7 @@ reviews:
         done: End of the group recorded
         guidance: ["There is nothing to record while the group is still meeting."]
         who: mk-together-team
+        any number of times: yes
         phase: Standing
         rule: MK-A-35
 

@@ -6,10 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
@@ -40,7 +36,7 @@ record StepTasks(
     MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
     List<Task> tasks = new ArrayList<>();
     for (StepStatus status : review.steps()) {
-      if (status.isDone()) {
+      if (status.isDone() || isAtWill(status)) {
         continue;
       }
       if (meetings.isTakenAtMeeting(status)) {
@@ -58,7 +54,7 @@ record StepTasks(
         .filter(
             status ->
                 status.state() == StepStatus.State.WAITS
-                    && status.step().guard().onlyWhen().filter(this::needsFact).isPresent())
+                    && MissingFacts.of(status.step(), assessment.facts()).isPresent())
         .findFirst()
         .map(
             status ->
@@ -69,11 +65,14 @@ record StepTasks(
                         "Confirm whether this applies: " + status.step().name()));
   }
 
-  private boolean needsFact(Criterion condition) {
-    Facts facts = assessment.facts();
-    return condition.evaluate(facts).answer() == Answer.NOT_KNOWN
-        && !condition.readsErased(facts)
-        && condition.factIds().anyMatch(id -> facts.of(id).open() instanceof Value.NotKnown);
+  /** In a matter, a duty that can be recorded at any time and has no date is only a link. */
+  private boolean isAtWill(StepStatus status) {
+    return review.type().isMatter()
+        && status.step().items().anyNumberOfTimes()
+        && status.step().limits().isEmpty()
+        && review.type().steps().stream()
+            .flatMap(later -> later.guard().prerequisites())
+            .noneMatch(after -> after.step().equals(status.step().id()));
   }
 
   private List<Task> of(StepStatus status) {
@@ -110,7 +109,13 @@ record StepTasks(
               TaskOwner.BUSINESS_UNIT,
               "List the family for " + owner.name() + " to contact"));
     }
-    return List.of(factory.task(kind(status, owner), owner, name(status)).notBefore(from(status)));
+    Task task = factory.task(kind(status, owner), owner, name(status)).notBefore(from(status));
+    // A missed repeat stays overdue until it is done, so that the date does not move with time.
+    return List.of(
+        nextRepeat(status)
+            .filter(repeat -> repeat.state() == StepDeadline.State.MISSED)
+            .map(missed -> task.due(TaskFactory.dateOf(missed)))
+            .orElse(task));
   }
 
   /**
@@ -154,7 +159,7 @@ record StepTasks(
     if (status.step().items().isFor(StepItems.ForEach.COMPLETED_ACTION)) {
       return TaskFactory.due(status.due()).map(Task.Due::before).map(StepTasks::noticeOf);
     }
-    Optional<Instant> repeat = nextRepeat(status);
+    Optional<Instant> repeat = nextRepeat(status).flatMap(StepDeadline::dueBefore);
     if (repeat.isPresent()) {
       return repeat.map(StepTasks::noticeOf);
     }
@@ -178,7 +183,7 @@ record StepTasks(
    * Returns a recurring duty's first deadline since it was last done, if ever, even if that was
    * missed.
    */
-  private Optional<Instant> nextRepeat(StepStatus status) {
+  private Optional<StepDeadline> nextRepeat(StepStatus status) {
     if (status.step().recurrence().isEmpty()) {
       return Optional.empty();
     }
@@ -196,9 +201,8 @@ record StepTasks(
         .flatMap(
             last ->
                 status.due().stream()
-                    .flatMap(due -> due.dueBefore().stream())
-                    .filter(last::isBefore)
-                    .min(Comparator.naturalOrder()));
+                    .filter(due -> due.dueBefore().filter(last::isBefore).isPresent())
+                    .min(StepDeadline.SOONEST));
   }
 
   /**

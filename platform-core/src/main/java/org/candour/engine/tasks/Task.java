@@ -151,6 +151,17 @@ public record Task(
     return new Task(review, step, kind, owner, name, timing, other);
   }
 
+  Task due(Due date) {
+    return new Task(
+        review,
+        step,
+        kind,
+        owner,
+        name,
+        new Timing(timing.since(), timing.from(), Optional.of(date)),
+        rank);
+  }
+
   Task notBefore(Optional<Instant> from) {
     return new Task(
         review, step, kind, owner, name, new Timing(timing.since(), from, timing.due()), rank);

@@ -31,8 +31,10 @@ record TaskFactory(ReviewStatus review, StepStatus status) {
     return deadlines.stream()
         .filter(due -> due.isOpen() && due.dueBefore().isPresent())
         .min(Comparator.comparing(StepDeadline::target).thenComparing(StepDeadline.SOONEST))
-        .map(
-            due ->
-                new Task.Due(due.dueBefore().orElseThrow(), due.target(), due.rule().id().value()));
+        .map(TaskFactory::dateOf);
+  }
+
+  static Task.Due dateOf(StepDeadline due) {
+    return new Task.Due(due.dueBefore().orElseThrow(), due.target(), due.rule().id().value());
   }
 }

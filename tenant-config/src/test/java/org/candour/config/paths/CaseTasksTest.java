@@ -13,6 +13,7 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -20,6 +21,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,15 @@ class CaseTasksTest {
           steps:
             update: { duty: Update given, task: Give an update, who: director, rule: NS-G-01, limits: [{ every: month, of: referral, until: close }] }
             close: { duty: Watch closed, task: Close the watch, who: manager, rule: NS-G-01 }
+        group:
+          name: Group
+          concept: task group
+          matter: yes
+          reference prefix: GRP
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            ended: { duty: End recorded, who: manager, any number of times: yes, rule: NS-G-01 }
         appraisal:
           name: Appraisal
           concept: rapid review
@@ -123,6 +134,10 @@ class CaseTasksTest {
 
   /** Referred on Monday 2 March 2026. */
   private static CaseDriver referred(String type) {
+    return referred(type, Map.of());
+  }
+
+  private static CaseDriver referred(String type, Map<String, Value> answers) {
     FrameworkReadResult result =
         new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
     assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
@@ -130,7 +145,7 @@ class CaseTasksTest {
         .post("manager", "director")
         .seat("member", "force", "panel", "police")
         .by("manager")
-        .refers(type, "council", Map.of(), Map.of());
+        .refers(type, "council", Map.of(), answers);
   }
 
   private List<Task> tasks(String person) {
@@ -265,6 +280,30 @@ class CaseTasksTest {
   }
 
   @Test
+  void a_review_that_waits_only_for_a_further_subjects_fact_asks_for_that() {
+    c = referred("notice");
+    c.does(
+        new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Kayden Reed"))),
+        new FamilyEvent.SubjectRecorded("relative-1", Map.of()));
+    c.does(new ReviewEvent.FactsRecorded(Map.of("disputed", new Value.YesNo(false))));
+
+    assertThat(names("manager")).containsExactly("Confirm whether this applies: Dispute answered");
+    assertThat(
+            MissingFacts.of(
+                c.assessment().reviews().get(0).steps().get(0).step(), c.assessment().facts()))
+        .contains(new MissingFacts("relative-1", List.of("disputed")));
+  }
+
+  @Test
+  void a_matters_undated_duty_that_can_be_recorded_at_any_time_is_offered_but_is_not_a_task() {
+    c = referred("group", Map.of("title", new Value.Text("Night-time economy")));
+
+    assertThat(names("manager")).isEmpty();
+    assertThat(c.assessment().reviews().get(0).offers())
+        .anyMatch(offer -> offer.step().equals("ended"));
+  }
+
+  @Test
   void the_business_unit_lists_the_family_before_anyone_else_is_asked_to_contact_them() {
     c = referred("bereavement");
 
@@ -281,6 +320,18 @@ class CaseTasksTest {
     c.on("2026-04-28");
 
     assertThat(names("director")).containsExactly("Give an update");
+  }
+
+  @Test
+  void a_recurring_duty_that_is_missed_stays_overdue_as_it_was_stored() {
+    c = referred("watch");
+    c.on("2026-03-20").by("director").does(c.done("update"));
+    c.on("2026-04-28");
+    List<Task> stored = tasks("director");
+
+    c.on("2026-07-15");
+
+    assertThat(tasks("director")).isEqualTo(stored).allMatch(task -> task.isOverdue(c.now()));
   }
 
   @Test

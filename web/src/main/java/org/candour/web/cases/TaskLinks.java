@@ -8,6 +8,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.Task;
 import org.candour.web.common.Urls;
 
@@ -18,7 +19,7 @@ public record TaskLinks(CaseView view) {
     String base = CaseHeader.url(view.caller(), view.reference());
     return switch (task.kind()) {
       case RECHECK -> base + "/steps#again";
-      case CONFIRM_DETAILS -> base + "/facts";
+      case CONFIRM_DETAILS -> base + detailsPath(task);
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION ->
           ReviewUrls.report(base, task.review());
       case RELEASE -> base + "/publication";
@@ -35,6 +36,13 @@ public record TaskLinks(CaseView view) {
               ? base + "/contacts"
               : form(task, act(status(task)));
     };
+  }
+
+  private String detailsPath(Task task) {
+    return MissingFacts.of(status(task).step(), view.assessment().facts())
+        .filter(MissingFacts::areOfFurtherSubject)
+        .map(missing -> Urls.of("family", "members", missing.subject(), "subject"))
+        .orElse("/facts");
   }
 
   private StepStatus status(Task task) {
