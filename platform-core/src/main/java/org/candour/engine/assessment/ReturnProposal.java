@@ -61,6 +61,11 @@ public record ReturnProposal(
     return answer.isEmpty() && of.status().isOwed() && !granted;
   }
 
+  /** Whether the day that it asks for has passed, so that agreeing needs another date. */
+  public boolean isOutOfDate(LocalDate today) {
+    return until().filter(today::isAfter).isPresent();
+  }
+
   public ReturnEvent event() {
     return (ReturnEvent) entry.event();
   }

@@ -98,7 +98,7 @@ public class ProposalAnswerController extends AbstractReturnController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private static FormFlow flow(CaseView view, ReturnProposal proposal) {
+  static FormFlow flow(CaseView view, ReturnProposal proposal) {
     return FormFlow.of(
             form ->
                 new FormPage(

@@ -20,7 +20,7 @@ import org.candour.web.cases.ReturnUrls;
  * An agency's request for more time or another contact, as the business unit decides it.
  *
  * @param detail who asked and why, and what bears on the answer
- * @param agree the label of the button that agrees
+ * @param agree the label of the button that agrees; empty if the day asked for has passed
  */
 public record ProposalCard(
     String heading, String detail, String agree, String decline, String action, boolean moreTime) {
@@ -38,14 +38,15 @@ public record ProposalCard(
     String action = ReturnUrls.of(view, proposal.of()) + "/proposals/" + proposal.sequence();
     if (proposal.until().isPresent()) {
       String day = CaseDates.full(proposal.until().get(), today);
+      boolean passed = proposal.isOutOfDate(today);
       String pack =
           packDue(proposal.of().review())
               .map(due -> " The pack is due on " + CaseDates.full(due, today) + ".")
               .orElse("");
       return new ProposalCard(
           agency + " asks for more time, until " + day,
-          reason + pack,
-          "Agree to " + day,
+          reason + (passed ? " That date has passed." : "") + pack,
+          passed ? "" : "Agree to " + day,
           "Decline or give another date",
           action,
           true);
