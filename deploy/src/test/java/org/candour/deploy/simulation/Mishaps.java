@@ -37,7 +37,8 @@ record Mishaps(World world, CaseState state) {
             this::correctedFact,
             this::moreTime,
             this::conflict,
-            this::departure);
+            this::departure,
+            new SecondSubject(world, state)::advance);
     try {
       boolean named = state.current().stream().anyMatch(task -> task.owner().isPerson());
       return named && world.dice().oneIn(2) ? departure() : world.dice().pick(all).get();
@@ -131,6 +132,7 @@ record Mishaps(World world, CaseState state) {
   private Optional<String> moreTime() {
     return anyReturn()
         .filter(task -> task.dueBefore().isPresent())
+        .filter(task -> state.owners(task, world.cast().everyone()).findAny().isPresent())
         .map(
             task -> {
               LocalDate until =

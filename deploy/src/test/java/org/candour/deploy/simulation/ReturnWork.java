@@ -92,7 +92,8 @@ record ReturnWork(Visit visit) {
               proposal.get().of().agency(),
               proposal.get().sequence(),
               agree,
-              Optional.empty(),
+              Optional.of(visit.today().plusDays(3))
+                  .filter(day -> agree && proposal.get().isOutOfDate(visit.today())),
               Answers.TEXT,
               false));
       return agree ? "agreed" : "declined";

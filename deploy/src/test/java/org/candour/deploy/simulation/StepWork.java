@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
@@ -17,6 +18,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
+import org.candour.engine.tasks.MissingFacts;
 
 /** Completes a duty, decision or endorsement, on its form or on the page that replaces the form. */
 record StepWork(Visit visit) {
@@ -131,25 +133,16 @@ record StepWork(Visit visit) {
   }
 
   String confirmDetails() {
+    MissingFacts missing = MissingFacts.of(visit.step(), visit.facts()).orElseThrow();
     Map<String, Value> facts = new TreeMap<>();
-    visit
-        .step()
-        .guard()
-        .onlyWhen()
-        .orElseThrow()
-        .factIds()
-        .sorted()
-        .filter(id -> visit.facts().of(id).open() instanceof Value.NotKnown)
-        .forEach(
-            id ->
-                facts.put(
-                    id,
-                    visit
-                        .world()
-                        .answers()
-                        .to(visit.view().framework().facts().get(id), Set.of())));
-    visit.execute(new ReviewCommand.RecordFacts(facts));
-    return facts.toString();
+    for (String id : missing.ids()) {
+      facts.put(id, visit.world().answers().to(visit.view().framework().facts().get(id), Set.of()));
+    }
+    visit.execute(
+        missing.areOfFurtherSubject()
+            ? new FamilyCommand.RecordSubject(missing.subject(), facts)
+            : new ReviewCommand.RecordFacts(facts));
+    return missing.subject() + " " + facts;
   }
 
   /** Has each decision that a correction undermined made again. */
