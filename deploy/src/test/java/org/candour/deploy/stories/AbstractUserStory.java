@@ -3,6 +3,8 @@ package org.candour.deploy.stories;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 abstract class AbstractUserStory extends BrowserTest {
   private final StoryEffortCounter jobs = new StoryEffortCounter();
+  private final List<Page> pages = new ArrayList<>();
   private boolean scripts;
 
   /** Runs the whole story, from sign-in to the end. */
@@ -24,14 +27,24 @@ abstract class AbstractUserStory extends BrowserTest {
 
   @Test
   void without_scripts() throws Exception {
-    story();
+    run();
     System.out.println(jobs);
   }
 
   @Test
   void with_scripts_and_without_accessibility_violations() throws Exception {
     scripts = true;
-    story();
+    run();
+  }
+
+  /** A time-out names only what was missing, so a failure also prints what each user could see. */
+  private void run() throws Exception {
+    try {
+      story();
+    } catch (RuntimeException | AssertionError failure) {
+      pages.forEach(page -> System.out.println(page.url() + "\n" + page.innerText("body")));
+      throw failure;
+    }
   }
 
   /** Attributes the following actions to this job. */
@@ -49,6 +62,7 @@ abstract class AbstractUserStory extends BrowserTest {
   /** Opens a new browser without signing in. */
   StoryUser openBrowser(String partnership) {
     Page page = pageOf(ServiceWithMail.get(scripts).address(), scripts);
+    pages.add(page);
     return new StoryUser(page, partnership, scripts, jobs);
   }
 

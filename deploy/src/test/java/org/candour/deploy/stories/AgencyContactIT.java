@@ -109,6 +109,7 @@ class AgencyContactIT extends AbstractUserStory {
   }
 
   private static void letsAColleagueWrite(StoryUser tom) {
+    tom.follows("pass to a colleague");
     tom.follows("give them access");
     tom.answers("person", "karen-shaw");
     tom.presses("Add colleague");

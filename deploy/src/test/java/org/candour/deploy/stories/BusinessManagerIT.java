@@ -96,7 +96,9 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void asksTheAgencies(StoryUser grace) {
     grace.opens(aCase);
+    grace.opensTab("Returns");
     grace.reads("No agencies have been asked yet");
+    grace.opensTab("Overview");
     job("Ask the agencies");
     grace.follows("Request agency returns");
     grace.ticks("agencies", "mkuh");
@@ -125,9 +127,7 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.waitsFor("was emailed to all recipients");
     grace.opens(aCase);
     job("Prepare a meeting");
-    grace.follows("All tasks and dates");
-    grace.page().locator(".app-tasks a[href$='/plan-meeting']").first().click();
-    grace.page().waitForURL("**/plan-meeting");
+    grace.follows("Book the meeting");
     if (grace.page().locator("#meeting-new").count() > 0) {
       grace.ticks("meeting", "new");
     }
@@ -194,8 +194,8 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.presses("Record the decision");
     Page page = grace.page();
     assertTrue(page.title().startsWith("Error: "), page.title());
-    grace.readsNothingOf("MK-G-06");
-    String rule = ".app-rule:has-text('MK-G-06')";
+    grace.readsNothingOf("MK-I-01");
+    String rule = ".app-rule:has-text('MK-I-01')";
     assertEquals(1, page.locator(".govuk-error-summary " + rule).count());
     assertEquals(1, page.locator(".govuk-error-summary li:has(> details " + rule + ") a").count());
   }
@@ -214,7 +214,7 @@ class BusinessManagerIT extends AbstractUserStory {
   private void agreesTheActions(StoryUser grace) {
     grace.opens(aCase);
     job("After the decision");
-    grace.followsTo("/actions");
+    grace.opensTab("Actions and learning");
     grace.follows("Add recommendations and actions");
     grace.answers("recommends", "Say who leads.");
     grace.answers("what-1", "Name the lead on the ward board.");
@@ -242,10 +242,10 @@ class BusinessManagerIT extends AbstractUserStory {
     assertFalse(grace.page().url().contains("hawthorn"), grace.page().url());
     grace.followsTo("/cases/" + reference);
     job("History");
-    grace.followsTo("/history");
+    grace.opensTab("History");
     grace.reads("Scrutineer's response");
     job("");
-    grace.follows("Overview");
+    grace.opensTab("Overview");
     grace.follows("All tasks");
     grace.reads("Send the outcome to the Review Group");
   }

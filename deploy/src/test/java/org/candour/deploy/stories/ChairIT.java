@@ -52,7 +52,8 @@ class ChairIT extends AbstractUserStory {
     grace.arrive(meeting, "david-oyelaran", "susan-bright", "tom-ferris");
     grace.disagrees(meeting);
     grace.page().navigate(aCase);
-    grace.assertShows("Book a meeting of MK Together Safeguarding Partnership");
+    grace.page().locator("a:has-text('Book the meeting to settle the disagreement')").click();
+    grace.assertShows("MK Together Safeguarding Partnership will settle the disagreement");
     return aCase;
   }
 

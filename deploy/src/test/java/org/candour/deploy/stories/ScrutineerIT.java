@@ -48,7 +48,7 @@ class ScrutineerIT extends AbstractUserStory {
 
   private static void seesWhatWasDecided(StoryUser imran, String aCase) {
     imran.followsTo("/cases/" + StorySetup.reference(aCase));
-    imran.followsTo("/history");
+    imran.opensTab("History");
     imran.reads("Collaborative Learning Exercise");
   }
 
@@ -62,7 +62,8 @@ class ScrutineerIT extends AbstractUserStory {
   }
 
   private static void challenges(StoryUser imran) {
-    imran.followsTo("/scrutiny");
+    imran.opensTab("History");
+    imran.follows("Scrutineer’s notes");
     imran.answers("note", "challenge");
     imran.answers("text", "Why was housing not asked?");
     imran.presses("Record the note");

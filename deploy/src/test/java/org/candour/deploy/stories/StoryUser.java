@@ -113,6 +113,11 @@ final class StoryUser {
     follows(section);
   }
 
+  /** Opens a tab of the case that is on the page. */
+  void opensTab(String tab) {
+    navigates(() -> link(page.locator("nav[aria-label='This case']"), tab).click());
+  }
+
   void follows(String link) {
     navigates(() -> link(page.locator("main"), link).click());
   }
@@ -126,7 +131,7 @@ final class StoryUser {
 
   /** Opens the first item on the work list, or the first item for this case. */
   void takesUpWhatIsDue(String reference) {
-    String task = "#tasks li a[href*='/cases/" + reference + "']";
+    String task = "#tasks a[href*='/cases/" + reference + "']";
     if (page.locator(task).count() == 0) {
       followsTo("whose=mine&due=all");
     }
