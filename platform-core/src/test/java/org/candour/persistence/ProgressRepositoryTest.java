@@ -62,7 +62,8 @@ class ProgressRepositoryTest {
             new ClockSnapshot(
                 "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
         Optional.of(new ReviewTimeliness(DAY, true)),
-        "Phase");
+        "Phase",
+        Optional.of(DAY));
   }
 
   private static Task task(String step, String owes, Kind kind, Optional<Instant> due) {
@@ -114,6 +115,7 @@ class ProgressRepositoryTest {
     questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
     questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
     questions.put("ProgressRepository.concludedSince", List.of(OWNER, DAY, 5));
+    questions.put("TaskRepository.dependingOnPeople", List.of());
     questions.put("TaskRepository.ofCases", List.of(List.of(id)));
     questions.put("TaskRepository.undated", List.of(OWNER, true, NOW, 5));
     questions.put("TaskRepository.dated", List.of(OWNER, DueFilter.all(), NOW, 1));

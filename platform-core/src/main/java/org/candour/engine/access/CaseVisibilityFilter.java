@@ -92,7 +92,7 @@ public record CaseVisibilityFilter(
         RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
     Journal visible = byAgencies.removeFrom(redactor.redact(entries.visible(), restricted));
     Set<Long> redacted = union(restricted, entries.redactedSequences());
-    byAgencies.sequences().stream()
+    byAgencies.redactedSequences().stream()
         .filter(sequence -> visible.find(sequence).isPresent())
         .forEach(redacted::add);
     Assessment narrowed =
@@ -149,7 +149,8 @@ public record CaseVisibilityFilter(
       return List.of();
     }
     return Stream.concat(
-            CaseSubject.of(now.facts()).names().stream(),
+            CaseSubject.of(now.facts()).everyone().stream()
+                .flatMap(subject -> subject.names().stream()),
             family(reader, now).relatives().stream().flatMap(relative -> relative.name().stream()))
         .distinct()
         .toList();

@@ -7,21 +7,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 
 /** Derives the tasks of a step that each agency answers: requesting, answering and chasing. */
-record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
+record AgencyTasks(
+    CaseFile caseFile, Assessment assessment, ReviewStatus review, StepStatus status) {
 
   /** How long an agency is left to respond to a chase, in working days. */
   private static final int DAYS_AFTER_CHASE = 2;
+
+  private static final String NEW_CONTACT = "Name another contact for ";
 
   List<Task> all(List<PendingTask> owed) {
     TaskFactory factory = new TaskFactory(review, status);
@@ -46,9 +55,13 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
                             .toList()))
             .toList();
     List<Task> tasks = new ArrayList<>(answers.stream().filter(this::isAsked).toList());
-    Optional<ReturnProposal> proposal = firstProposal();
-    if (proposal.isPresent()) {
-      tasks.add(answerTo(proposal.get(), answers));
+    Optional<Task> awaited =
+        firstProposal()
+            .map(proposal -> answerTo(proposal, answers))
+            .or(() -> replaceConflictedContact(answers))
+            .or(() -> replaceLeaver(answers));
+    if (awaited.isPresent()) {
+      tasks.add(awaited.get());
     } else if (tasks.size() < answers.size() && !review.type().isOfCase()) {
       tasks.add(
           factory.task(
@@ -69,24 +82,95 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
         .min(Comparator.comparing(ReturnProposal::sequence));
   }
 
-  /** It takes the place of a chase, because the agency is the one that is waiting. */
   private Task answerTo(ReturnProposal proposal, List<Task> answers) {
-    String agency =
-        answers.stream()
-            .map(Task::owner)
-            .filter(owner -> owner.agency().equals(Optional.of(proposal.of().agency())))
-            .map(TaskOwner::name)
-            .findFirst()
-            .orElse("an agency");
     String subject = proposal.until().isPresent() ? "more time" : "a new contact";
-    LocalDate asked = LondonTime.dayOf(proposal.entry().entry().metadata().recorded());
+    return awaitedByAgency(
+        "Answer the request from " + nameOf(proposal.of(), answers) + " for " + subject,
+        dayOf(proposal.entry()));
+  }
+
+  /** A contact who has declared a conflict of interest can no longer open the case. */
+  private Optional<Task> replaceConflictedContact(List<Task> answers) {
+    return ContactConflict.in(caseFile, assessment).stream()
+        .filter(
+            conflict ->
+                conflict.of().review().review().equals(review.review())
+                    && conflict.of().duty().id().equals(status.step().id()))
+        .findFirst()
+        .flatMap(
+            conflict ->
+                declaration(conflict)
+                    .map(
+                        declared ->
+                            awaitedByAgency(
+                                NEW_CONTACT + nameOf(conflict.of(), answers), dayOf(declared))));
+  }
+
+  /** Nobody stands in for a named contact, so their agency cannot answer once they have left it. */
+  private Optional<Task> replaceLeaver(List<Task> answers) {
+    return answers.stream()
+        .filter(this::isAsked)
+        .map(Task::owner)
+        .flatMap(
+            owner ->
+                owner
+                    .agency()
+                    .flatMap(this::lastDayOfContact)
+                    .map(day -> awaitedByAgency(NEW_CONTACT + owner.name(), day))
+                    .stream())
+        .findFirst();
+  }
+
+  /** Empty while the contact is with the agency, or has yet to accept an invitation. */
+  private Optional<LocalDate> lastDayOfContact(String agency) {
+    return AccessRecord.of(caseFile.journal())
+        .representativesOf(agency)
+        .contact()
+        .filter(
+            person ->
+                !Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments())
+                    .represents(person, agency))
+        .flatMap(
+            person ->
+                caseFile.appointments().all().stream()
+                    .filter(held -> held.person().equals(person) && held.agency().equals(agency))
+                    .flatMap(held -> held.until().stream())
+                    .max(Comparator.naturalOrder()));
+  }
+
+  private static LocalDate dayOf(KnownEntry known) {
+    return LondonTime.dayOf(known.entry().metadata().recorded());
+  }
+
+  private Optional<KnownEntry> declaration(ContactConflict conflict) {
+    return caseFile
+        .journal()
+        .activeEntries(AccessEvent.ConflictDeclared.class)
+        .filter(
+            known ->
+                known.event() instanceof AccessEvent.ConflictDeclared declared
+                    && declared.person().equals(conflict.person()))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static String nameOf(AgencyReturn owed, List<Task> answers) {
+    return answers.stream()
+        .map(Task::owner)
+        .filter(owner -> owner.agency().equals(Optional.of(owed.agency())))
+        .map(TaskOwner::name)
+        .findFirst()
+        .orElse("an agency");
+  }
+
+  /** It takes the place of a chase, because the agency is the one that is waiting. */
+  private Task awaitedByAgency(String name, LocalDate asked) {
     Task.Due target = new Task.Due(LondonTime.endOf(caseFile.calendar().after(asked, 1)), true, "");
     return new Task(
         review.review(),
         status.step().id(),
         Task.Kind.CHASE,
         TaskOwner.BUSINESS_UNIT,
-        "Answer the request from " + agency + " for " + subject,
+        name,
         new Task.Timing(asked, Optional.empty(), Optional.of(target)),
         Task.Rank.FIRST);
   }
@@ -128,7 +212,9 @@ record AgencyTasks(CaseFile caseFile, ReviewStatus review, StepStatus status) {
                         TaskOwner.BUSINESS_UNIT,
                         isReturn && dated.size() == 1
                             ? "Chase " + dated.get(0).owner().name()
-                            : name)
+                            : name,
+                        // Once the review has gone on without it, it must not outrank what is due.
+                        status.owedAfterDecision() ? List.of() : status.due())
                     .notBefore(Optional.of(from)));
   }
 

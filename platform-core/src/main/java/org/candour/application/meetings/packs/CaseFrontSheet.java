@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.FrontSection.Line;
@@ -25,7 +25,6 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
@@ -69,9 +68,19 @@ record CaseFrontSheet(
    * @param places the position of each part of this pack, by its key
    */
   List<FrontSection> sections(Map<String, Place> places) {
-    List<KnownEntry> entries = Journal.of(view.history()).asOf(made).active().toList();
+    List<KnownEntry> entries =
+        Journal.of(view.withoutRestricted().history()).asOf(made).active().toList();
     List<FrontSection> sections = new ArrayList<>();
     sections.add(person());
+    if (view.assessment().facts().hasSeveralSubjects()) {
+      sections.add(
+          new FrontSection(
+              "Subjects of the review",
+              false,
+              SubjectView.all(view).stream()
+                  .map(subject -> new Line(subject.name(), subject.summary()))
+                  .toList()));
+    }
     sections.add(incident(entries));
     sections.add(decisionRequired());
     sections.addAll(returns(entries, places));
@@ -240,9 +249,7 @@ record CaseFrontSheet(
   }
 
   private Stream<KnownEntry> quotable(List<KnownEntry> entries) {
-    Set<Long> restricted = RestrictedContent.in(view.history()).sequences();
-    return entries.stream()
-        .filter(entry -> partOf(entry).isPresent() && !restricted.contains(entry.sequence()));
+    return entries.stream().filter(entry -> partOf(entry).isPresent());
   }
 
   /** Returns the facts and then the answers whose ids match, oldest first. */

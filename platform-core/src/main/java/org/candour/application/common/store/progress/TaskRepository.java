@@ -17,6 +17,9 @@ public interface TaskRepository {
   /** Notes that a case's tasks are up to date. Saving the case itself also does this. */
   void markCurrent(PartnershipId partnership, String caseId);
 
+  /** Returns the ids of the cases in which a named person or an agency has a task. */
+  List<String> dependingOnPeople(PartnershipId partnership);
+
   /** Returns all the tasks of the given cases by case id, without checking access. */
   Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds);
 
