@@ -1115,7 +1115,8 @@ components:
     DisagreeOnItem:
       description: |
         Records that the body cannot agree on an item, and escalates it: from the decision makers to the first level,
-        or from one level to the next. Requires `If-Match`.
+        or from one level to the next. `option` and `answers` keep the proposal for whoever settles it. They may be
+        incomplete, take no documents and set no case facts. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -1125,6 +1126,8 @@ components:
             item: { type: string, maxLength: 200 }
             reason: { type: string, maxLength: 20000 }
             votes: { type: array, items: { $ref: "#/components/schemas/Vote" } }
+            option: { type: string, maxLength: 200, description: The outcome that was proposed. }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
     CorrectAttendance:
       description: Withdraws an incorrect arrival, by its sequence number in the body's journal. Requires `If-Match`.
       allOf:

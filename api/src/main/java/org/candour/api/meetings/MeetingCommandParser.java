@@ -170,7 +170,11 @@ public final class MeetingCommandParser {
 
   private static MeetingCommand disagreeOnItem(JsonRequest json, Framework framework) {
     return new AgendaCommand.DisagreeOnItem(
-        json.text("item"), json.narrative("reason"), votes(json));
+        json.text("item"),
+        json.narrative("reason"),
+        votes(json),
+        json.optionalText("option"),
+        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"));
   }
 
   private static MeetingCommand correctAttendance(JsonRequest json, Framework framework) {

@@ -15,6 +15,7 @@ import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -237,17 +238,19 @@ record AgendaItemCommandHandler(
     CaseRow row = work.caseOf(item);
     PartnershipData.StoredJournal ofCase = caseJournal(row);
     Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(disagreeOnItem.votes()));
-    Map<String, Value> reason = Map.of("reason", new Value.Text(disagreeOnItem.reason()));
+    Map<String, Value> answers =
+        Disagreement.toAnswers(
+            disagreeOnItem.reason(), disagreeOnItem.option(), disagreeOnItem.answers());
     JournalEvent escalation =
         nextEscalationLevel(item, row, ofCase)
             .<JournalEvent>map(
                 level ->
                     new DecisionEvent.DisagreementEscalated(
-                        item.review(), item.step(), level, reason, sitting))
+                        item.review(), item.step(), level, answers, sitting))
             .orElseGet(
                 () ->
                     new DecisionEvent.DisagreementRaised(
-                        item.review(), item.step(), reason, sitting));
+                        item.review(), item.step(), answers, sitting));
     return conclude(row, ofCase, escalation, "disagreement", item);
   }
 

@@ -28,7 +28,12 @@ final class DisagreementValidator {
     context
         .review(disagreementRaised.review(), result)
         .flatMap(r -> context.step(r, disagreementRaised.step(), Step.Decision.class, result))
-        .ifPresent(status -> raised(status, context, result));
+        .ifPresent(
+            status -> {
+              raised(status, context, result);
+              DissentValidator.validateProposal(
+                  disagreementRaised, (Step.Decision) status.step(), result);
+            });
   }
 
   private static void raised(StepStatus status, CaseContext context, ValidationResult result) {
@@ -162,16 +167,19 @@ final class DisagreementValidator {
         .review(disagreementEscalated.review(), result)
         .flatMap(r -> context.step(r, disagreementEscalated.step(), Step.Decision.class, result))
         .ifPresent(
-            status ->
-                status
-                    .escalation()
-                    .filter(position -> status.state() == State.WITH_LADDER)
-                    .ifPresentOrElse(
-                        position ->
-                            new EscalationValidator(
-                                    disagreementEscalated, status, position, context, result)
-                                .validate(),
-                        () -> result.addViolation(nothingToEscalate(status, context))));
+            status -> {
+              DissentValidator.validateProposal(
+                  disagreementEscalated, (Step.Decision) status.step(), result);
+              status
+                  .escalation()
+                  .filter(position -> status.state() == State.WITH_LADDER)
+                  .ifPresentOrElse(
+                      position ->
+                          new EscalationValidator(
+                                  disagreementEscalated, status, position, context, result)
+                              .validate(),
+                      () -> result.addViolation(nothingToEscalate(status, context)));
+            });
   }
 
   private static Reason nothingToEscalate(StepStatus status, CaseContext context) {

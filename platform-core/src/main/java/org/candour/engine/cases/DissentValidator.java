@@ -4,16 +4,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.ValidationResult;
 
-/** Validates the reasons for dissent, which any decision at a meeting may have. */
+/** Validates the reasons for dissent at a meeting, and a proposal that was not agreed. */
 final class DissentValidator {
   private static final Field REASONS =
       new Field(
@@ -40,5 +43,30 @@ final class DissentValidator {
       }
     }
     return answers;
+  }
+
+  /** A proposal decides nothing, so it may be incomplete, but what it says must be valid. */
+  static void validateProposal(JournalEvent event, Step.Decision step, ValidationResult result) {
+    Disagreement disagreement = Disagreement.in(event).orElseThrow();
+    if (!disagreement.hasProposal()) {
+      return;
+    }
+    result.addViolation(disagreement.reasons().flatMap(REASONS::validate));
+    if (disagreement.option().filter(id -> step.option(id).isEmpty()).isPresent()) {
+      result.addViolation(
+          Reason.input("option", "Select one of the outcomes of “" + step.name() + "”."));
+    }
+    Map<String, Value> answers = new TreeMap<>(disagreement.proposedAnswers());
+    answers.remove(ReferralValidator.WHY);
+    answers.forEach((id, value) -> result.addViolation(checkProposed(step, id, value)));
+  }
+
+  private static Optional<Reason> checkProposed(Step.Decision step, String id, Value value) {
+    return step.questions().stream()
+        .filter(question -> question.field().id().equals(id) && !question.isDocument())
+        .findFirst()
+        .map(question -> question.field().validate(value))
+        .orElseGet(
+            () -> Optional.of(Reason.input(id, "A proposal has no question called “" + id + "”.")));
   }
 }

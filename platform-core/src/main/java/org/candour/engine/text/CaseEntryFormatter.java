@@ -16,6 +16,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
@@ -160,6 +161,8 @@ public record CaseEntryFormatter(
     values.keySet().stream()
         // the withdrawal marker is not an answer
         .filter(id -> !id.equals(CorrectionEvent.Corrected.WITHDRAWN))
+        // the entry's text names the proposed outcome
+        .filter(id -> !id.equals(Disagreement.PROPOSED) || Disagreement.in(entry.event()).isEmpty())
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
         .sorted()
         .map(CaseEntryFormatter::builtInField)

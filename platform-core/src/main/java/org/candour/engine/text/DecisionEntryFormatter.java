@@ -1,5 +1,6 @@
 package org.candour.engine.text;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,10 +12,12 @@ import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.rule.Sentence;
 
 /** Describes decisions, endorsements and disagreements. */
 record DecisionEntryFormatter(CaseNames names) {
@@ -30,7 +33,7 @@ record DecisionEntryFormatter(CaseNames names) {
           "Disagreement recorded: "
               + names.step(disagreementRaised.review(), disagreementRaised.step()),
           disagreementRaised.step(),
-          sitting(disagreementRaised.sitting()));
+          disagreement(disagreementRaised));
     }
     if (event instanceof DisagreementEscalated disagreementEscalated) {
       return EntryText.of(
@@ -106,8 +109,31 @@ record DecisionEntryFormatter(CaseNames names) {
   private List<String> escalationDetails(DisagreementEscalated disagreementEscalated) {
     return Stream.concat(
             escalatedTo(disagreementEscalated).stream(),
-            sitting(disagreementEscalated.sitting()).stream())
+            disagreement(disagreementEscalated).stream())
         .toList();
+  }
+
+  /** Describes the meeting and any proposal. Confirmed minutes quote the text without one. */
+  private List<String> disagreement(DecisionEvent event) {
+    Disagreement disagreement = Disagreement.in(event).orElseThrow();
+    List<String> sentences = new ArrayList<>(sitting(disagreement.sitting()));
+    if (!disagreement.hasProposal()) {
+      return sentences;
+    }
+    disagreement
+        .option()
+        .map(id -> names.choice(event.review(), event.step(), id))
+        .ifPresent(label -> sentences.add(0, "Proposed but not agreed: " + label + "."));
+    if (!disagreement.dissenters().isEmpty()) {
+      sentences.add(
+          Sentence.capitalise(
+                  Sentence.and(disagreement.dissenters().stream().map(names::person).toList()))
+              + " disagreed.");
+    }
+    if (!disagreement.proposedAnswers().isEmpty()) {
+      sentences.add("Apart from the reasons for dissent, the answers are those of the proposal.");
+    }
+    return sentences;
   }
 
   private Optional<String> escalatedTo(DisagreementEscalated disagreementEscalated) {

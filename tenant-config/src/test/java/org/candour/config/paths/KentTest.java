@@ -18,6 +18,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.quorum.vote.Ballot;
@@ -207,6 +208,26 @@ class KentTest {
     assertTrue(refused.contains("Chair of the Executive Board"), refused);
     path.by("board-chair").does(settled);
     assertEquals(State.MET, path.step("decision").state());
+  }
+
+  @Test
+  void a_proposal_that_was_not_agreed_may_be_incomplete_but_not_invalid_and_sets_no_facts() {
+    meets();
+    assertTrue(path.refused(proposal("moon", Map.of())).contains("Select one of the outcomes"));
+    assertTrue(path.refused(proposal("lcspr", Map.of("moon", yes()))).contains("no question"));
+    var before = path.facts().values();
+
+    path.does(proposal("lcspr", Map.of("recurrent-themes", yes())));
+
+    assertEquals(before, path.facts().values());
+  }
+
+  private static DisagreementRaised proposal(String option, Map<String, Value> answers) {
+    return new DisagreementRaised(
+        CaseDriver.REVIEW,
+        "decision",
+        Disagreement.toAnswers("Too soon.", Optional.of(option), answers),
+        Optional.empty());
   }
 
   private void decide(String option, Map<String, Value> answers) {

@@ -46,10 +46,30 @@ public sealed interface AgendaCommand extends MeetingCommand {
     }
   }
 
-  /** Records that the body cannot agree on an item, which starts the escalation path. */
+  /**
+   * Records that the body cannot agree on an item, which starts the escalation path.
+   *
+   * @param option the outcome that was proposed
+   * @param answers the answers given with the proposal, which need not be complete
+   */
   @Stored("DisagreeOnItem")
   @CommandLabel("Record a disagreement at a meeting")
-  record DisagreeOnItem(String item, String reason, List<Vote> votes) implements AgendaCommand {
+  record DisagreeOnItem(
+      String item,
+      String reason,
+      List<Vote> votes,
+      Optional<String> option,
+      Map<String, Value> answers)
+      implements AgendaCommand {
+    public DisagreeOnItem {
+      answers = answers == null ? Map.of() : answers;
+    }
+
+    /** Creates a disagreement in which nothing was proposed. */
+    public DisagreeOnItem(String item, String reason, List<Vote> votes) {
+      this(item, reason, votes, Optional.empty(), Map.of());
+    }
+
     @Override
     public boolean requiresVersionCheck() {
       return true;

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicationCommand;
@@ -139,6 +140,7 @@ public final class JournalFormat {
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
+            .addMixIn(AgendaCommand.DisagreeOnItem.class, DisagreeOnItemMixin.class)
             .build();
     subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
@@ -260,6 +262,15 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> type();
+  }
+
+  /** Omits an absent proposal, to match requests serialised before its fields existed. */
+  interface DisagreeOnItemMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> option();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, Value> answers();
   }
 
   /** Omits an absent family, to match requests serialised before the field existed. */

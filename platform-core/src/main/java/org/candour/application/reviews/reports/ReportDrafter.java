@@ -2,31 +2,18 @@ package org.candour.application.reviews.reports;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.EntryMetadata;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.Sitting;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
@@ -34,7 +21,6 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.reports.ReviewAnswer;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * Drafts the tables of a report from the record's dates, names and choices. They are changed by
@@ -56,15 +42,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
         case CASE_DETAILS -> details.addAll(caseDetails());
         case DECISION -> {
           details.addAll(decisions());
-          if (layout == ReportLayout.NARRATIVE) {
-            decided()
-                .forEach(
-                    step ->
-                        record
-                            .answers()
-                            .completion(step)
-                            .ifPresent(entry -> details.addAll(dissent(entry.event()))));
-          }
+          decided().forEach(step -> details.addAll(decisionMakers().disagreements(step)));
         }
         case FAMILY -> {
           if (record.family().subjects().size() > 1) {
@@ -75,7 +53,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
           tables.add(relatives());
         }
         case AGENCIES -> tables.addAll(Contributions.inReport(record, template).tables(layout));
-        case DECISION_MAKERS -> tables.add(decisionMakers());
+        case DECISION_MAKERS -> tables.add(decisionMakers().table(decided()));
         case ACTIONS -> {} // they follow the learning that they respond to
       }
     }
@@ -179,6 +157,10 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
       }
     }
     for (StepStatus step : decided()) {
+      decisionMakers().stages(step).stream()
+          .filter(stage -> stage.disagreement().sitting().isPresent())
+          .forEach(
+              stage -> rows.add(List.of("Date of the meeting", LondonTime.format(stage.day()))));
       record
           .answers()
           .completion(step)
@@ -270,6 +252,10 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
         .toList();
   }
 
+  private DecisionMakers decisionMakers() {
+    return new DecisionMakers(record, layout);
+  }
+
   private List<List<String>> decisions() {
     return decided().stream()
         .map(
@@ -281,73 +267,5 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
                         + LondonTime.format(step.met().orElseThrow().day())
                         + ")"))
         .toList();
-  }
-
-  private List<List<String>> dissent(JournalEvent decision) {
-    List<String> against =
-        decision.basedOnSitting().stream()
-            .flatMap(sitting -> sitting.votes().stream())
-            .filter(vote -> vote.ballot() == Ballot.NO)
-            .map(vote -> record.personName(vote.person()))
-            .distinct()
-            .toList();
-    if (against.isEmpty()) {
-      return List.of();
-    }
-    String reasons =
-        Optional.ofNullable(decision.answers().get(DecisionEvent.DISSENT))
-            .map(given -> ": " + record.withoutRestricted(given.displayText()))
-            .orElse("");
-    return List.of(List.of("Who disagreed", Sentence.and(against) + reasons));
-  }
-
-  private Passage.Table decisionMakers() {
-    Map<String, List<String>> rows = new LinkedHashMap<>();
-    for (StepStatus step : decided()) {
-      record
-          .answers()
-          .completion(step)
-          .ifPresent(
-              entry ->
-                  decisionMakers(step, entry).forEach(row -> rows.putIfAbsent(row.get(0), row)));
-    }
-    return new Passage.Table(
-        "Who decided", List.of("Name", "Role", "Agency"), List.copyOf(rows.values()));
-  }
-
-  /** The agency has its own column, so it is dropped from the end of the role. */
-  private String role(Attendee attendee) {
-    if (attendee.posts().isEmpty() && attendee.as().seated()) {
-      return attendee.as() == AttendanceClass.DEPUTY ? "Deputy" : "Member";
-    }
-    return attendee
-        .agency()
-        .map(agency -> attendee.shownAs().replace(" (" + record.agencyName(agency) + ")", ""))
-        .orElse(attendee.shownAs());
-  }
-
-  private List<List<String>> decisionMakers(StepStatus step, KnownEntry entry) {
-    Optional<Sitting> meeting = entry.event().basedOnSitting();
-    if (meeting.isPresent()) {
-      Predicate<Attendee> chairs =
-          attendee -> meeting.get().chair().equals(Optional.of(attendee.person()));
-      return meeting.get().present().stream()
-          .filter(chairs.or(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes()))
-          .sorted(Comparator.comparing(attendee -> !chairs.test(attendee)))
-          .map(
-              attendee ->
-                  List.of(
-                      record.personName(attendee.person())
-                          + (chairs.test(attendee) ? " (chair)" : ""),
-                      role(attendee),
-                      attendee.agency().map(record::agencyName).orElse("")))
-          .toList();
-    }
-    EntryMetadata metadata = entry.entry().metadata();
-    Owner owner = step.takenBy(record.view().assessment().facts()).orElse(step.step().owner());
-    // The author of a reported decision only recorded it.
-    return metadata.basis() == EntryBasis.REPORT || owner instanceof Owner.OfBody
-        ? List.of(List.of(Sentence.capitalise(owner.name()), "Names not recorded", ""))
-        : List.of(List.of(record.personName(metadata.by().person()), metadata.by().capacity(), ""));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.application.reviews.reports;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,18 +12,22 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
+import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -121,6 +126,43 @@ public final class ReviewRecord {
         .map(KnownEntry::event)
         .filter(event -> ReviewStepKey.from(event).equals(Optional.of(key)))
         .flatMap(event -> event.basedOnSitting().stream());
+  }
+
+  /** Returns the stages of the disagreement that a step is in, or that its decision settled. */
+  public List<DisagreementAccount> disagreements(StepStatus step) {
+    if (step.escalationPosition().isEmpty()) {
+      return List.of();
+    }
+    Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review.review(), step.step().id()));
+    List<DisagreementAccount> stages = new ArrayList<>();
+    for (KnownEntry entry : journal.active().toList()) {
+      if (ReviewStepKey.from(entry.event()).equals(key)) {
+        if (entry.event() instanceof DecisionEvent.DisagreementRaised) {
+          stages.clear();
+        }
+        Disagreement.in(entry.event()).ifPresent(found -> stages.add(account(step, entry, found)));
+      }
+    }
+    return stages;
+  }
+
+  private DisagreementAccount account(StepStatus step, KnownEntry entry, Disagreement found) {
+    String on = " on " + LondonTime.format(entry.happened().day());
+    String withoutMeeting =
+        entry.event() instanceof DecisionEvent.DisagreementRaised
+            ? "A disagreement was recorded"
+            : "The disagreement was escalated";
+    return new DisagreementAccount(
+        found,
+        entry.happened().day(),
+        found
+            .sitting()
+            .map(sitting -> FrameworkNames.body(view.framework(), sitting.body()))
+            .map(body -> body + " met" + on + " and did not agree.")
+            .orElse(withoutMeeting + on + "."),
+        found.option().map(id -> view.formatter().choice(review.review(), step.step().id(), id)),
+        found.dissenters().stream().map(this::personName).toList(),
+        found.reasons().map(given -> withoutRestricted(given.displayText())).orElse(""));
   }
 
   /** Returns text that a member gave, without any restricted answer that it repeats. */

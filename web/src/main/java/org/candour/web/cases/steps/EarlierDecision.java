@@ -1,11 +1,18 @@
 package org.candour.web.cases.steps;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.reports.DisagreementAccount;
 import org.candour.application.reviews.reports.ReviewRecord;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -19,16 +26,56 @@ import org.candour.web.common.form.AnswerLine;
  */
 public record EarlierDecision(String name, String outcome, String made, List<AnswerLine> answers) {
 
-  /** Returns the decision that an endorsement is on, or those that a decision directly follows. */
+  /**
+   * Returns the decision that an endorsement is on, or those that a decision directly follows, and
+   * then any disagreement that it is to settle.
+   */
   public static List<EarlierDecision> answeredBy(CaseView view, ReviewStatus review, String step) {
+    return Stream.concat(decisions(view, review, step), disagreements(view, review, step)).toList();
+  }
+
+  private static Stream<EarlierDecision> disagreements(
+      CaseView view, ReviewStatus review, String step) {
+    return review.step(step).filter(status -> status.escalationPosition().isPresent()).stream()
+        .flatMap(
+            status ->
+                ReviewRecord.current(view, review).disagreements(status).stream()
+                    .map(stage -> of(stage, status.step())));
+  }
+
+  private static EarlierDecision of(DisagreementAccount stage, Step step) {
+    List<AnswerLine> lines = new ArrayList<>();
+    if (!stage.dissenters().isEmpty()) {
+      lines.add(new AnswerLine("Who disagreed", Sentence.and(stage.dissenters())));
+    }
+    if (!stage.reasons().isEmpty()) {
+      lines.add(new AnswerLine("Reasons for the disagreement", stage.reasons()));
+    }
+    Map<String, Value> proposed = stage.disagreement().proposedAnswers();
+    for (PathwayQuestion question : step.questions()) {
+      Field field = question.field();
+      if (proposed.containsKey(field.id())) {
+        lines.add(
+            new AnswerLine(
+                "Proposed: " + field.label(), field.displayText(proposed.get(field.id()))));
+      }
+    }
+    return new EarlierDecision(
+        stage.proposed().isPresent() ? "Proposed but not agreed" : "Not agreed",
+        stage.proposed().orElse(step.name()),
+        stage.summary(),
+        lines);
+  }
+
+  private static Stream<EarlierDecision> decisions(
+      CaseView view, ReviewStatus review, String step) {
     return review.type().step(step).stream()
         .flatMap(EarlierDecision::earlierSteps)
         .distinct()
         .flatMap(id -> review.step(id).stream())
         .filter(earlier -> earlier.step() instanceof Step.Decision)
         .filter(earlier -> earlier.outcomeLabel().isPresent() && earlier.met().isPresent())
-        .map(earlier -> of(view, review, earlier))
-        .toList();
+        .map(earlier -> of(view, review, earlier));
   }
 
   private static Stream<String> earlierSteps(Step step) {

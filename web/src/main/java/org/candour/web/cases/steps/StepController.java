@@ -89,6 +89,7 @@ public class StepController extends AbstractController {
     for (String question : answeredByReport(view)) {
       data = data.with(FormAnswers.ANSWER + question, "yes");
     }
+    data = requireForm(view, data).initialData();
     FormFlow flow = flow(view, data);
     boolean choseNothing = option.isEmpty() && !asked.isEmpty();
     return choseNothing

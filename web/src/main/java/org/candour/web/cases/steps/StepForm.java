@@ -146,12 +146,23 @@ final class StepForm {
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList());
   }
 
+  /** Returns what the form starts with: a settlement starts from the answers that were proposed. */
+  FormData initialData() {
+    return proposal().fill(formData, offer.questions());
+  }
+
+  private ProposedDecision proposal() {
+    return offer.act() == Act.SETTLE_DISAGREEMENT
+        ? ProposedDecision.of(view, reviewStatus, target.step())
+        : new ProposedDecision(Optional.empty());
+  }
+
   private StepPage.Choice choice() {
+    String picked =
+        formData.text("option").isEmpty() ? proposal().option() : formData.text("option");
     return new StepPage.Choice(
         legend(),
-        visibleOptions().stream()
-            .map(option -> OptionView.of(option, formData.text("option")))
-            .toList(),
+        visibleOptions().stream().map(option -> OptionView.of(option, picked)).toList(),
         isChoosing(),
         choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "");
   }

@@ -67,6 +67,18 @@ record BallotFields(
         withoutVote());
   }
 
+  DecisionPage.Agreement agreement(Optional<Rule> escalationRule) {
+    Enforcement level =
+        escalationRule
+            .or(() -> constitution().flatMap(Constitution::votingRule))
+            .map(Rule::level)
+            .orElse(Enforcement.REFUSE);
+    boolean needed =
+        voting().filter(Unanimity.class::isInstance).isPresent()
+            && (level == Enforcement.REFUSE || level == Enforcement.REFUSE_UNLESS_REASON);
+    return new DecisionPage.Agreement(needed, needed && !whoVoted(Ballot.NO).isEmpty());
+  }
+
   /** Returns the voting rule that is enforced, if there is one. */
   private Optional<Voting> voting() {
     return constitution()
@@ -230,7 +242,7 @@ record BallotFields(
                   + whoVoted(Ballot.NO)
                   + " disagreed. "
                   + (escalationRule.isPresent()
-                      ? "Enter their reasons and select Record a disagreement."
+                      ? "Enter their reasons and select Record a disagreement. Your answers are kept with it."
                       : "Record the decision when all members agree."));
     };
   }

@@ -33,6 +33,7 @@ import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.TestView;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
+import org.candour.web.cases.steps.ProposedDecision;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
@@ -128,6 +129,8 @@ public record DecisionForm(
   }
 
   public DecisionPage model(FormView form) {
+    FormData data = hasInput(form.data()) ? form.data() : withProposal(form.data());
+    BallotFields ballots = ballots(data);
     Stream<Rule> rules =
         Stream.concat(
             Stream.of(step.rule()),
@@ -135,11 +138,20 @@ public record DecisionForm(
     return new DecisionPage(
         background(),
         readiness(form),
-        options(form.data()),
-        questions().model(form),
-        ballots(form.data()).model(),
+        options(data),
+        questions().model(data, form.errors()),
+        ballots.model(),
+        ballots.agreement(escalationRule()),
         escalatesTo(),
         rules.map(ReasonView::of).distinct().toList());
+  }
+
+  /** A settlement starts from the proposal, except for what this meeting's own record answers. */
+  private FormData withProposal(FormData data) {
+    ProposedDecision proposal = ProposedDecision.of(view, review, step.id());
+    return proposal.fill(
+        data.with("option", proposal.option()),
+        questions().all().stream().filter(question -> question.prefill().isEmpty()).toList());
   }
 
   private DecisionPage.Background background() {
@@ -265,7 +277,16 @@ public record DecisionForm(
   }
 
   public List<FieldError> checkDisagreement(FormData data) {
-    List<FieldError> errors = new ArrayList<>(ballots(data).validate());
+    List<FieldError> errors = new ArrayList<>();
+    // Votes mean nothing without the proposal that they were on.
+    if (BallotFields.hasInput(data) || !data.text("option").isEmpty()) {
+      Control.choice(
+              "option", step.options(), DecisionOption::id, "Select the outcome that was proposed")
+          .error(data)
+          .ifPresent(errors::add);
+    }
+    errors.addAll(questions().proposed(data).errors());
+    errors.addAll(ballots(data).validate());
     DISSENT
         .required("Enter what members disagree about, and why")
         .error(data)
@@ -345,6 +366,10 @@ public record DecisionForm(
 
   public MeetingCommand disagreement(FormData data) {
     return new AgendaCommand.DisagreeOnItem(
-        item.item(), DISSENT.get(data), ballots(data).votesInDisagreement());
+        item.item(),
+        DISSENT.get(data),
+        ballots(data).votesInDisagreement(),
+        Control.text("option").find(data),
+        questions().proposed(data).values());
   }
 }

@@ -24,6 +24,7 @@ public record DecisionPage(
     List<OptionView> options,
     Questions questions,
     Votes votes,
+    Agreement agreement,
     String escalatesTo,
     List<ReasonView> sources) {
 
@@ -91,6 +92,14 @@ public record DecisionPage(
       List<Ballot> ballots,
       List<Option> voters,
       List<String> withoutVote) {}
+
+  /**
+   * What dissent does to the decision.
+   *
+   * @param needed whether one dissenter prevents it
+   * @param lacking whether the form as it stands shows such a dissenter
+   */
+  public record Agreement(boolean needed, boolean lacking) {}
 
   /** One voter's field. */
   public record Ballot(String name, String label, String seat) {}

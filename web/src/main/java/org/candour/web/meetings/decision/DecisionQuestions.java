@@ -10,9 +10,9 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.reviews.documents.StepDocuments;
 
@@ -40,6 +40,19 @@ record DecisionQuestions(DecisionForm form) {
                     .anyMatch(option -> question.applies(option.id(), facts)))
         .map(question -> question.in(facts))
         .toList();
+  }
+
+  /** Reads the answers that go with a proposal. None is required, and documents stay attached. */
+  FormAnswers proposed(FormData data) {
+    String option = data.text("option");
+    return FormAnswers.read(
+        FormAnswers.ANSWER,
+        (option.isEmpty() ? all() : forOutcome(option))
+            .stream()
+                .filter(question -> !question.isDocument())
+                .map(PathwayQuestion::field)
+                .toList(),
+        data);
   }
 
   private Map<String, String> suggestions() {
@@ -73,12 +86,11 @@ record DecisionQuestions(DecisionForm form) {
         .equals(data.text(SUGGESTED + field).replace("\r\n", "\n"));
   }
 
-  DecisionPage.Questions model(FormView shown) {
-    FormData data = withSuggestions(shown.data());
+  DecisionPage.Questions model(FormData shown, List<FieldError> errors) {
+    FormData data = withSuggestions(shown);
     Function<PathwayQuestion, Question> toView =
         question ->
-            StepDocuments.question(
-                form.view(), form.review().review(), question, data, shown.errors());
+            StepDocuments.question(form.view(), form.review().review(), question, data, errors);
     List<PathwayQuestion> all = all();
     Map<String, String> suggestions = suggestions();
     List<PathwayQuestion> criteria =

@@ -1,6 +1,7 @@
 package org.candour.web.meetings.sitting;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +65,41 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
     if (data.all(DECLARED).stream().anyMatch(person -> candidate(person).isEmpty())) {
       errors.add(FieldError.input(DECLARED, "Select only people who are listed"));
     }
+    for (Candidate candidate : view().maySit()) {
+      if (FieldError.messageFor(WHERE + candidate.person(), errors).isEmpty()) {
+        checkAbsence(candidate).ifPresent(errors::add);
+      }
+    }
     return errors;
+  }
+
+  /** Someone who is absent can neither chair nor make a declaration at the meeting. */
+  private Optional<FieldError> checkAbsence(Candidate candidate) {
+    boolean chairs = data.is(CHAIR, candidate.person()) && isEdited(CHAIR);
+    boolean declares = data.all(DECLARED).contains(candidate.person());
+    if (!(chairs || declares) || willBePresent(candidate)) {
+      return Optional.empty();
+    }
+    String message =
+        chairs
+            ? " cannot chair while absent. Select In the room or Online, or choose another chair"
+            : " cannot declare while absent. Select In the room or Online, or remove the tick";
+    return Optional.of(FieldError.input(WHERE + candidate.person(), candidate.name() + message));
+  }
+
+  private boolean willBePresent(Candidate candidate) {
+    return data.is(ADDED, candidate.person())
+        || whereToSave(candidate)
+            .map(where -> where.mode().isPresent())
+            .orElseGet(
+                () -> Roll.findPresent(view(), new PersonId(candidate.person())).isPresent());
+  }
+
+  /** Returns a row's answer if the user changed it, or if this first save accepts the replies. */
+  private Optional<Whereabouts> whereToSave(Candidate candidate) {
+    String field = WHERE + candidate.person();
+    boolean takesSuggestions = data.is(SUGGESTED, "yes") && !view().status().attended();
+    return Whereabouts.of(data.text(field)).filter(where -> takesSuggestions || isEdited(field));
   }
 
   /** Whether the user has changed anything in the table. */
@@ -81,7 +116,6 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
 
   /** Returns the arrivals, departures and apologies. */
   List<Change> changes() {
-    boolean takesSuggestions = data.is(SUGGESTED, "yes") && !view().status().attended();
     List<Change> changes = new ArrayList<>();
     for (Candidate candidate : view().maySit()) {
       String field = WHERE + candidate.person();
@@ -89,8 +123,8 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
       if (data.is(ADDED, candidate.person())) {
         MeetingMode mode = where.flatMap(Whereabouts::mode).orElse(view().status().mode());
         arrival(candidate, mode, addedAs(), ADDED).ifPresent(changes::add);
-      } else if (where.isPresent() && (takesSuggestions || isEdited(field))) {
-        changes.addAll(changes(candidate, where.get(), field));
+      } else {
+        whereToSave(candidate).ifPresent(saved -> changes.addAll(changes(candidate, saved, field)));
       }
     }
     return changes;
@@ -164,7 +198,11 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
 
   /** Returns the form without the table's saved fields, which then show the record again. */
   FormData unsaved(List<FieldError> refused) {
-    Set<String> kept = refused.stream().map(FieldError::control).collect(Collectors.toSet());
+    Set<String> kept =
+        refused.stream().map(FieldError::control).collect(Collectors.toCollection(HashSet::new));
+    if (kept.stream().anyMatch(field -> field.startsWith(WHERE) || field.equals(ADDED))) {
+      kept.addAll(List.of(CHAIR, DECLARED)); // they wait for the rows
+    }
     FormData rest = data;
     List<String> fields = new ArrayList<>(List.of(CHAIR, DECLARED, ADDED));
     data.after(WHERE).forEach(person -> fields.add(WHERE + person));

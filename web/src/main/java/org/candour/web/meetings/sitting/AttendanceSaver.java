@@ -18,7 +18,8 @@ import org.candour.web.common.form.FormData;
 
 /**
  * Saves the attendance table. Each arrival, departure and declaration is a command of its own, so a
- * refusal does not affect the others.
+ * refusal does not affect the others. The declarations and the chair depend on who is present, so
+ * they wait until every row has been accepted.
  *
  * @param reload loads the meeting again, with the same item open
  */
@@ -33,6 +34,9 @@ record AttendanceSaver(
     AttendanceForm form = new AttendanceForm(before, data);
     List<AttendanceForm.Change> changes = form.changes();
     changes.forEach(change -> errors.addAll(execute(before.view(), change)));
+    if (!errors.isEmpty()) {
+      return new Result(reload.get(), errors);
+    }
     form.declared().forEach(person -> errors.addAll(declare(before.view(), person)));
     MeetingScreen arrived = changes.isEmpty() && form.declared().isEmpty() ? before : reload.get();
     Optional<AttendanceForm.Change> chair = new AttendanceForm(arrived, data).chair();

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -36,6 +38,7 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
+import org.candour.web.meetings.sitting.MeetingPages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -83,6 +86,33 @@ class DecisionAtMeetingTest {
     fields.putSingle("dissent", voters.get(0).id());
     assertThat(votesError())
         .contains(voters.get(0).label() + " disagreed", "Record a disagreement");
+  }
+
+  @Test
+  void says_what_a_tick_does_and_then_leads_with_the_disagreement() {
+    assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
+        .contains("Everyone must agree. If you tick anyone, select Record a disagreement.")
+        .containsSubsequence("value=\"decide\"", "value=\"disagree\"");
+
+    fields.putSingle("dissent", page().votes().voters().get(0).id());
+    assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
+        .containsOnlyOnce("value=\"disagree\"")
+        .containsSubsequence("value=\"disagree\"", "value=\"decide\"");
+  }
+
+  @Test
+  void sends_an_incomplete_proposal_with_a_disagreement_but_no_votes_without_its_outcome() {
+    fields.putSingle("dissent", page().votes().voters().get(0).id());
+    fields.putSingle("reason", "Too soon.");
+    fields.putSingle("answer-reasons", "It was serious.");
+
+    assertThat(form().checkDisagreement(data())).isEmpty();
+    AgendaCommand.DisagreeOnItem command =
+        (AgendaCommand.DisagreeOnItem) form().disagreement(data());
+    assertThat(command.option()).contains("lcspr");
+    assertThat(command.answers()).isEqualTo(Map.of("reasons", new Value.Text("It was serious.")));
+    assertThat(FieldError.messageFor("option", form().checkDisagreement(data().with("option", ""))))
+        .isEqualTo("Select the outcome that was proposed");
   }
 
   @Test

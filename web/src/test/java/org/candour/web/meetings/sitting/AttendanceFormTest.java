@@ -99,6 +99,27 @@ class AttendanceFormTest {
   }
 
   @Test
+  void is_invalid_at_the_row_of_someone_absent_who_would_chair_or_declare() {
+    String row = "where-" + absent;
+
+    assertThat(
+            FieldError.messageFor(row, submitted(CasePageFixture.NOW, "chair", absent).validate()))
+        .startsWith("Person of ")
+        .contains("cannot chair while absent");
+    assertThat(
+            submitted(CasePageFixture.NOW, "declared", present, "where-" + present, "away")
+                .validate())
+        .extracting(FieldError::control)
+        .containsExactly("where-" + present);
+    assertThat(
+            submitted(CasePageFixture.NOW, "chair", absent, "declared", absent, row, "room")
+                .validate())
+        .isEmpty();
+    assertThat(submitted(CasePageFixture.NOW, "chair", absent, "was", "chair=" + absent).validate())
+        .isEmpty();
+  }
+
+  @Test
   void is_invalid_if_the_page_does_not_offer_an_answer() {
     assertThat(
             submitted(

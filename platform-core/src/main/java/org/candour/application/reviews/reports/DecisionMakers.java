@@ -1,0 +1,152 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/** Drafts what a report says of who decided, who disagreed and who settled a disagreement. */
+record DecisionMakers(ReviewRecord record, ReportLayout layout) {
+
+  /** Returns the stages of the disagreement that a decision settled, if the layout shows them. */
+  List<DisagreementAccount> stages(StepStatus step) {
+    return layout == ReportLayout.QUESTIONS ? List.of() : record.disagreements(step);
+  }
+
+  /** Returns the rows that follow the decision in the table of details. */
+  List<List<String>> disagreements(StepStatus step) {
+    if (layout == ReportLayout.QUESTIONS) {
+      return List.of();
+    }
+    List<List<String>> rows = new ArrayList<>();
+    List<DisagreementAccount> stages = stages(step);
+    for (DisagreementAccount stage : stages) {
+      rows.add(List.of("Disagreement", stage.summary()));
+      stage.proposed().ifPresent(label -> rows.add(List.of("Proposed outcome", label)));
+      if (!stage.dissenters().isEmpty()) {
+        rows.add(List.of("Who disagreed", Sentence.and(stage.dissenters())));
+      }
+      if (!stage.reasons().isEmpty()) {
+        rows.add(List.of("Reasons for the disagreement", stage.reasons()));
+      }
+    }
+    if (!stages.isEmpty()) {
+      rows.add(List.of("Who settled it", settler(step)));
+    }
+    record.answers().completion(step).ifPresent(entry -> rows.addAll(dissent(entry.event())));
+    return rows;
+  }
+
+  private String settler(StepStatus step) {
+    return record
+            .answers()
+            .completion(step)
+            .filter(entry -> isDecidedByAuthor(step, entry))
+            .map(entry -> record.personName(entry.entry().metadata().by().person()) + ", ")
+            .orElse("")
+        + Sentence.capitalise(owner(step).name());
+  }
+
+  private List<List<String>> dissent(JournalEvent decision) {
+    List<String> against =
+        decision.basedOnSitting().stream()
+            .flatMap(sitting -> sitting.votes().stream())
+            .filter(vote -> vote.ballot() == Ballot.NO)
+            .map(vote -> record.personName(vote.person()))
+            .distinct()
+            .toList();
+    if (against.isEmpty()) {
+      return List.of();
+    }
+    String reasons =
+        Optional.ofNullable(decision.answers().get(DecisionEvent.DISSENT))
+            .map(given -> ": " + record.withoutRestricted(given.displayText()))
+            .orElse("");
+    return List.of(List.of("Who disagreed", Sentence.and(against) + reasons));
+  }
+
+  /** Lists the members of any meeting that could not agree, then those who decided. */
+  Passage.Table table(List<StepStatus> decided) {
+    Map<String, List<String>> rows = new LinkedHashMap<>();
+    for (StepStatus step : decided) {
+      List<List<String>> people = new ArrayList<>();
+      List<DisagreementAccount> stages = stages(step);
+      for (DisagreementAccount stage : stages) {
+        List<PersonId> dissenters = stage.disagreement().dissenters();
+        stage.disagreement().sitting().ifPresent(held -> people.addAll(members(held, dissenters)));
+      }
+      String note = stages.isEmpty() ? "" : " (settled the disagreement)";
+      record.answers().completion(step).stream()
+          .flatMap(entry -> deciders(step, entry).stream())
+          .forEach(row -> people.add(List.of(row.get(0) + note, row.get(1), row.get(2))));
+      people.forEach(row -> rows.putIfAbsent(row.get(0), row));
+    }
+    return new Passage.Table(
+        "Who decided", List.of("Name", "Role", "Agency"), List.copyOf(rows.values()));
+  }
+
+  private List<List<String>> deciders(StepStatus step, KnownEntry entry) {
+    Optional<Sitting> meeting = entry.event().basedOnSitting();
+    if (meeting.isPresent()) {
+      return members(meeting.get(), List.of());
+    }
+    EntryMetadata metadata = entry.entry().metadata();
+    return isDecidedByAuthor(step, entry)
+        ? List.of(List.of(record.personName(metadata.by().person()), metadata.by().capacity(), ""))
+        : List.of(List.of(Sentence.capitalise(owner(step).name()), "Names not recorded", ""));
+  }
+
+  /** The author of a reported decision, or of a body's, only recorded it. */
+  private boolean isDecidedByAuthor(StepStatus step, KnownEntry entry) {
+    return entry.entry().metadata().basis() != EntryBasis.REPORT
+        && !(owner(step) instanceof Owner.OfBody);
+  }
+
+  private Owner owner(StepStatus step) {
+    return step.takenBy(record.view().assessment().facts()).orElse(step.step().owner());
+  }
+
+  private List<List<String>> members(Sitting meeting, List<PersonId> dissenters) {
+    Predicate<Attendee> chairs = attendee -> meeting.chair().equals(Optional.of(attendee.person()));
+    return meeting.present().stream()
+        .filter(chairs.or(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes()))
+        .sorted(Comparator.comparing(attendee -> !chairs.test(attendee)))
+        .map(
+            attendee ->
+                List.of(
+                    record.personName(attendee.person())
+                        + (chairs.test(attendee) ? " (chair)" : "")
+                        + (dissenters.contains(attendee.person()) ? " (disagreed)" : ""),
+                    role(attendee),
+                    attendee.agency().map(record::agencyName).orElse("")))
+        .toList();
+  }
+
+  /** The agency has its own column, so it is dropped from the end of the role. */
+  private String role(Attendee attendee) {
+    if (attendee.posts().isEmpty() && attendee.as().seated()) {
+      return attendee.as() == AttendanceClass.DEPUTY ? "Deputy" : "Member";
+    }
+    return attendee
+        .agency()
+        .map(agency -> attendee.shownAs().replace(" (" + record.agencyName(agency) + ")", ""))
+        .orElse(attendee.shownAs());
+  }
+}

@@ -1,0 +1,22 @@
+package org.candour.application.reviews.reports;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.journal.Disagreement;
+
+/**
+ * One stage of a disagreement, in words, for whoever settles it and for the report.
+ *
+ * @param summary when it was recorded, and which group met
+ * @param proposed the label of the outcome that was proposed
+ * @param dissenters the names of those who voted against
+ * @param reasons their reasons; empty if none were given
+ */
+public record DisagreementAccount(
+    Disagreement disagreement,
+    LocalDate day,
+    String summary,
+    Optional<String> proposed,
+    List<String> dissenters,
+    String reasons) {}
