@@ -173,10 +173,12 @@ public record BrowserUser(Page page, String partnership) {
     assertShows("Your changes have been recorded");
   }
 
-  /** Ticks, on the meeting's page, every attendee who has yet to make their declarations. */
+  /** Ticks, on the meeting's page, everyone in the room who has yet to make their declarations. */
   public void recordsDeclarations(String meeting) {
     page.navigate(meeting);
-    page.locator("input[name='declared']").all().forEach(box -> box.check(FORCED));
+    page.locator("tr:has(option[value='room']:checked) input[name='declared']")
+        .all()
+        .forEach(box -> box.check(FORCED));
     press("Save attendance");
     assertShows("Attendance has been saved");
   }

@@ -95,8 +95,8 @@ class ReferralToDecisionIT extends BrowserTest {
     v.signInAs("Diane Whitlock");
     v.doesManually(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
     String meeting = v.schedulesMeeting(aCase, "decision");
-    v.recordsDeclarations(meeting);
     v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
+    v.recordsDeclarations(meeting);
     v.assertShows("Your policy sets no quorum");
 
     v.assignsChair(meeting);

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DeadlineAnchor.FactDate;
@@ -62,6 +63,7 @@ record AnchorResolver(
     return index
         .journal()
         .active()
+        .filter(known -> Disagreement.in(known.event()).isEmpty()) // a proposal sets no date
         .filter(
             known ->
                 known.sequence() == review.opening().sequence()

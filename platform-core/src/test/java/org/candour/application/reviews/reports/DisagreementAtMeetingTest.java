@@ -14,6 +14,7 @@ import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.NewMeetingCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
@@ -41,7 +42,12 @@ class DisagreementAtMeetingTest {
 
   private static DecidedCase disagreed(TestStore db) {
     PanelFixture before = PanelFixture.appointed(db);
+    before.holds("chief", "council");
     String reference = DecidedCase.referred(before);
+    before.onCase(
+        "manager",
+        reference,
+        new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(false))));
     MeetingStatus booked =
         done(before
                 .casework()
@@ -96,7 +102,6 @@ class DisagreementAtMeetingTest {
         .containsExactly("It was serious.", "Nothing new would be learned.");
     assertThat(entry.answers().get(1).label()).isEqualTo("Reasons for dissent");
 
-    held.at().holds("chief", "council");
     held.at()
         .onCase(
             "chief",
