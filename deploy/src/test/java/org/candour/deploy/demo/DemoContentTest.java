@@ -321,7 +321,7 @@ class DemoContentTest {
         .filteredOn(line -> !line.text().equals("Not recorded"))
         .extracting(FrontSection.Line::label)
         .contains("Date of birth", "Present safety")
-        .anyMatch(label -> label.matches("Date( of death| of serious harm)?"))
+        .anyMatch(label -> label.matches("Date of (death|the incident)"))
         .anyMatch(label -> label.contains("proceedings"));
   }
 
