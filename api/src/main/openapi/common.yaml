@@ -604,6 +604,7 @@ components:
             - case-linked
             - case-unlinked
             - notice-sent
+            - pack-sent
             - recommended
             - action-agreed
             - action-reported

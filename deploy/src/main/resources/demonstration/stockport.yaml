@@ -12,6 +12,10 @@
         incident-at: T-18 15:30
         scr-likely: false
         case-kind: good-practice
+      relatives:
+        - details: { name: Joanne Tranter, relationship: mother, born: P39Y2M8D, household: true }
+        - details: { name: Ethan Tranter, relationship: brother, born: P14Y5M1D, household: true }
+        - details: { name: Finn Tranter, relationship: brother, born: P7Y10M16D, household: true }
       answers:
         reason: Oliver's school noticed changes in his behaviour and brought four agencies together within a week.
         safeguarding-lead: Deputy head
@@ -45,6 +49,10 @@
         incident-at: T-41 22:10
         scr-likely: true
         case-kind: other
+      relatives:
+        - details: { name: Marta Kowal, relationship: mother, born: P29Y3M5D, household: true }
+        - details: { name: Piotr Kowal, relationship: father, born: P31Y11M, household: true }
+        - details: { name: Zofia Kowal, relationship: sister, born: P5Y1M23D, household: true }
       answers:
         reason: Amelia died of her injuries. Two agencies had raised concerns about bruising.
         safeguarding-lead: Named doctor
@@ -101,6 +109,9 @@
         incident-at: T-64 20:00
         scr-likely: false
         case-kind: near-miss
+      relatives:
+        - details: { name: Brenda Fairley, relationship: maternal-grandmother, born: P68Y4M, household: true }
+        - details: { name: Keith Fairley, relationship: maternal-grandfather, born: P71Y8M, household: true }
       answers:
         reason: Jordan went to meet an adult he had been talking to online, and was found by chance.
         safeguarding-lead: Detective inspector, public protection

@@ -211,6 +211,7 @@ class CaseEntryDescriptionsTest {
       115 Unlinked from case NO-2026-0002
       116 Further subject recorded | Sam Reed (father).
       117 Further subject withdrawn | Sam Reed (father).
+      118 Meeting pack sent: What happens next
       """;
 
   private static List<JournalEvent> events() {
@@ -382,7 +383,8 @@ class CaseEntryDescriptionsTest {
         new CaseLinkEvent.CaseLinked("NO-2026-0002", CaseLinkEvent.Relation.SAME_FAMILY),
         new CaseLinkEvent.CaseUnlinked("NO-2026-0002"),
         new FamilyEvent.SubjectRecorded("relative-1", Map.of()),
-        new FamilyEvent.SubjectWithdrawn("relative-1"));
+        new FamilyEvent.SubjectWithdrawn("relative-1"),
+        new ProgressEvent.PackSent("r1", "what-next", "m1"));
   }
 
   private static Sitting sitting() {

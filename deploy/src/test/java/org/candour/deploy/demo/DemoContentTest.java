@@ -127,6 +127,12 @@ class DemoContentTest {
   }
 
   @Test
+  void is_given_no_work_for_a_group_that_has_never_met() {
+    assertThat(casework.lists().work(MANAGER, true, 1).due().rows())
+        .noneMatch(row -> row.title().equals("Delivery Group"));
+  }
+
+  @Test
   void the_scrutineer_serves_four_partnerships_and_only_a_fictional_one_is_slow() {
     assertThat(casework.partnerships().of(new PersonId("imran-qureshi")))
         .hasSize(4)

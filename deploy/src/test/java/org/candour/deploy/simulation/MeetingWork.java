@@ -35,6 +35,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.tasks.PackTask;
 
 /** Books, prepares, holds and minutes the meeting for the visit's step. */
 record MeetingWork(Visit visit) {
@@ -76,12 +77,19 @@ record MeetingWork(Visit visit) {
                     .map(offer -> book()));
   }
 
+  String sendPack() {
+    return sendPack(meeting(PackTask.decisionOf(visit.task())).orElseThrow());
+  }
+
   private Optional<CaseView.MeetingLink> meeting() {
+    return meeting(visit.task().step());
+  }
+
+  private Optional<CaseView.MeetingLink> meeting(String step) {
     return visit.view().meetings().stream()
         .filter(
             meeting ->
-                meeting.review().equals(visit.task().review())
-                    && meeting.step().equals(visit.task().step()))
+                meeting.review().equals(visit.task().review()) && meeting.step().equals(step))
         .max(
             Comparator.comparing((CaseView.MeetingLink meeting) -> !meeting.concluded())
                 .thenComparing(meeting -> meeting.startsAt().start()));

@@ -104,7 +104,9 @@ record TaskChecks(World world) implements Observer {
             row ->
                 assertThat(row.nextTask().map(next -> TaskList.line(next.task())))
                     .as("Home's next task, against the case")
-                    .isEqualTo(own.stream().findFirst()));
+                    .isEqualTo(
+                        VisibleTask.nextIn(row.progress().review(), view.tasks(), now)
+                            .map(TaskList::line)));
   }
 
   /** A task must go. One that recurs or covers several things may instead get a new date. */

@@ -7,13 +7,15 @@ final class TaskPages {
   /** Returns what the person did. */
   static String perform(Visit visit) {
     return switch (visit.task().kind()) {
-      case DO, APPROVE -> new StepWork(visit).perform();
+      case DO, CHECK_DELIVERY, APPROVE -> new StepWork(visit).perform();
       case CONFIRM_DETAILS -> new StepWork(visit).confirmDetails();
       case RECHECK -> new StepWork(visit).reconsider();
       case REQUEST_RETURNS -> new ReturnWork(visit).request();
       case CHASE -> new ReturnWork(visit).chase();
       case RETURN, REPLY -> new ReturnWork(visit).send();
       case BOOK, BOOK_AHEAD -> new MeetingWork(visit).book();
+      case SEND_PACK -> new MeetingWork(visit).sendPack();
+      case APPOINT_MEMBERS -> throw new AssertionError("Every group has members.");
       case DECIDE_AT_MEETING -> new MeetingWork(visit).hold();
       case PREPARE_REPORT, CHANGE_REPORT -> new ReportWork(visit).prepare();
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();

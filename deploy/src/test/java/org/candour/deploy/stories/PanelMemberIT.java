@@ -111,7 +111,6 @@ class PanelMemberIT extends AbstractUserStory {
 
   private static void saysThatHerVoteIsRight(StoryUser susan, String reference) {
     susan.goesHome();
-    susan.reads("Needs your attention");
     susan.follows("record of the meeting on case " + reference);
     susan.reads("Collaborative Learning Exercise", "Susan Bright");
     susan.answers("answer", "right");

@@ -28,6 +28,7 @@ import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.tenancy.PartnershipId;
@@ -249,10 +250,13 @@ public record RecurringDutyCalculator(
     DutyHistory history = history(framework, body, journal.entries());
     Stream<DueRow> meetings =
         programme(framework, body, history).stream()
-            .flatMap(recurring -> row(recurring, MEETING).stream());
+            .flatMap(
+                recurring -> row(recurring, MEETING, state(recurring, body, history)).stream());
     Stream<DueRow> duties =
         dutyStatuses(framework, body, history).stream()
-            .flatMap(recurring -> row(recurring, recurring.id()).stream());
+            .flatMap(
+                recurring ->
+                    row(recurring, recurring.id(), state(recurring, body, history)).stream());
     tx.journals().begin(partnership, Ids.ofBody(body), "body");
     tx.dueDates()
         .replace(
@@ -266,7 +270,16 @@ public record RecurringDutyCalculator(
             .isPresent();
   }
 
-  private static Optional<DueRow> row(RecurringObligation recurring, String step) {
+  /** A group that has never met in the service keeps its diary somewhere else. */
+  private String state(RecurringObligation recurring, String body, DutyHistory history) {
+    boolean dormant =
+        recurring.responsibleParty().equals(new Owner.OfBody(body, body).code())
+            && history.meetings().getOrDefault(body, List.of()).stream()
+                .allMatch(meeting -> meeting.day().isAfter(today()));
+    return dormant ? DueRow.DORMANT : "open";
+  }
+
+  private static Optional<DueRow> row(RecurringObligation recurring, String step, String state) {
     if (!recurring.expected().open()) {
       return Optional.empty();
     }
@@ -280,7 +293,7 @@ public record RecurringDutyCalculator(
             0,
             JournalWriter.occurrence(0, before),
             before,
-            "open"));
+            state));
   }
 
   /**

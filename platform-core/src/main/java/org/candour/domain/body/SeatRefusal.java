@@ -36,7 +36,7 @@ record SeatRefusal(Seat seat, Register register) {
   /** Names the seat by its agency, falling back to the seat's own name. */
   String name() {
     return seat.agency()
-        .map(agency -> "the " + register.agencyName(agency) + " place")
+        .map(agency -> "the " + register.agencyName(agency).replaceFirst("^[Tt]he ", "") + " place")
         .orElse("the place for " + seat.name());
   }
 

@@ -99,6 +99,13 @@ public sealed interface ProgressEvent extends StepEvent {
     }
   }
 
+  /**
+   * The pack was sent for the meeting that is to take a step. It is recorded only if sending it
+   * completes no duty, which would say the same.
+   */
+  @Stored("pack-sent")
+  record PackSent(String review, String step, String meeting) implements ProgressEvent {}
+
   /** A date was planned for a step, possibly in the future. The latest plan applies. */
   @Stored("day-planned")
   record DayPlanned(String review, String step, EventTime on) implements ProgressEvent {}

@@ -225,6 +225,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.DayPlanned.class, TASK, NO_TEXT, ORIGINAL);
     row(ProgressEvent.Extended.class, TASK, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.NoticeSent.class, TASK, NO_TEXT, ORIGINAL);
+    row(ProgressEvent.PackSent.class, TASK, NO_TEXT, ORIGINAL);
     row(ProgressEvent.SittingCalledOff.class, DELIBERATION, NO_TEXT, ORIGINAL);
     row(ProgressEvent.SittingPlanned.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);

@@ -7,6 +7,7 @@ import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.ValidationResult;
 
@@ -22,6 +23,10 @@ final class ProgressEventValidator {
       NoticeValidator.validate(noticeSent, context, caseFile, result);
     } else if (event instanceof SittingPlanned sittingPlanned) {
       SchedulingValidator.validate(sittingPlanned, context, result);
+    } else if (event instanceof ProgressEvent.PackSent) {
+      if (!context.authority().isBusinessUnit(context.proposal().by().person())) {
+        result.addViolation(Reason.integrity("pack", "Only the business unit can send a pack."));
+      }
     } else if (event instanceof DayPlanned dayPlanned) {
       SchedulingValidator.validateDay(dayPlanned, context, result);
     } else if (event instanceof SittingCalledOff sittingCalledOff) {

@@ -176,14 +176,18 @@ public record ReportTask(
         .map(template -> verb + template.nameInSentence());
   }
 
-  /** Returns the last day for sending a report, while that is outstanding. */
+  /**
+   * Returns the last day for sending a report, while that is outstanding. A deadline outranks a
+   * target.
+   */
   public static Optional<LocalDate> dueDate(ReviewStatus review, ReportTemplate template) {
     return template.sentAt().stream()
         .flatMap(id -> review.step(id).stream())
         .flatMap(step -> step.due().stream())
         .filter(StepDeadline::isOpen)
-        .flatMap(deadline -> deadline.dueBefore().stream())
-        .min(Comparator.naturalOrder())
+        .filter(deadline -> deadline.dueBefore().isPresent())
+        .min(Comparator.comparing(StepDeadline::target).thenComparing(StepDeadline.SOONEST))
+        .flatMap(StepDeadline::dueBefore)
         .map(LondonTime::lastDay);
   }
 }

@@ -53,6 +53,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
           && byCode.values().stream().noneMatch(task -> task.review().equals(review.review()))) {
         stepTasks.missingDetails().ifPresent(task -> byCode.put(task.code(), task));
       }
+      stepTasks.packs().forEach(task -> byCode.put(task.code(), task));
     }
     List<Task> ranked = new ArrayList<>();
     for (Task task : byCode.values()) {

@@ -2,6 +2,7 @@ package org.candour.engine.tasks;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.DecisionEvent;
@@ -14,6 +15,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -66,6 +68,26 @@ record MeetingTasks(Journal journal, Facts facts, ReviewStatus review) {
             TaskOwner.BUSINESS_UNIT,
             bookingName(status),
             deadlines));
+  }
+
+  /** Returns the task of sending the pack for the step's meeting, if one is booked. */
+  Optional<Task> pack(StepStatus status) {
+    return meeting(status)
+        .flatMap(starts -> PackTask.of(journal, review, status.step().id(), starts));
+  }
+
+  /** Returns the task that comes first if the step's meeting is booked and its group is empty. */
+  Optional<Task> appointment(StepStatus status, Supplier<OwnerVacancyCheck> vacancies) {
+    return meeting(status)
+        .flatMap(starts -> status.takenBy(facts))
+        .filter(group -> vacancies.get().vacancyMessage(group.code()).isPresent())
+        .map(
+            group ->
+                new TaskFactory(review, status)
+                    .task(
+                        Task.Kind.APPOINT_MEMBERS,
+                        TaskOwner.BUSINESS_UNIT,
+                        "Appoint the members of " + group.displayText() + " before it meets"));
   }
 
   /** Whether a duty is to send the papers for a meeting whose booking is itself still a task. */

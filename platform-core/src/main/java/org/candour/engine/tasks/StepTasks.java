@@ -19,6 +19,7 @@ import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -27,6 +28,7 @@ import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.validation.Authority;
 
 /** Turns the outstanding steps of one review into tasks. */
 record StepTasks(
@@ -44,12 +46,34 @@ record StepTasks(
         continue;
       }
       if (meetings.isTakenAtMeeting(status)) {
-        meetings.of(status).ifPresent(tasks::add);
+        meetings
+            .appointment(status, this::vacancies)
+            .or(() -> meetings.of(status))
+            .ifPresent(tasks::add);
       } else if (ReviewProgress.isActionable(status) && !meetings.awaitsMeeting(status)) {
         tasks.addAll(of(status));
       }
     }
-    return tasks;
+    return tasks.stream().map(new TaskHistory(caseFile, assessment, review)::applyTo).toList();
+  }
+
+  /** Returns the tasks of sending packs, which belong to no stage and are never queued. */
+  List<Task> packs() {
+    MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
+    return review.steps().stream()
+        .filter(status -> !status.isDone() && meetings.isTakenAtMeeting(status))
+        .filter(status -> meetings.appointment(status, this::vacancies).isEmpty())
+        .flatMap(status -> meetings.pack(status).stream())
+        .toList();
+  }
+
+  private OwnerVacancyCheck vacancies() {
+    Authority authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    return new OwnerVacancyCheck(
+        authority.seats(
+            caseFile.frameworks().version(review.version()).orElseThrow(), assessment.facts()),
+        authority.day());
   }
 
   /** Returns the task that frees a review in which a step waits for a fact that is not known. */

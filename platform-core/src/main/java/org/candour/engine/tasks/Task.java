@@ -26,6 +26,8 @@ public record Task(
   public enum Kind {
     /** Any other duty. */
     DO,
+    /** Finding out why the emails of a notice have not gone. Until then it is being sent. */
+    CHECK_DELIVERY,
     REQUEST_RETURNS,
     /** Reminding agencies of a return that is overdue, or of a duty that has no due date. */
     CHASE,
@@ -35,6 +37,10 @@ public record Task(
     /** Booking a meeting while the work for it is still being done. */
     BOOK_AHEAD,
     BOOK,
+    /** Sending a meeting's pack, while the policy has no open duty to do so. */
+    SEND_PACK,
+    /** Appointing members to a group that has none, and is booked to take a step. */
+    APPOINT_MEMBERS,
     DECIDE_AT_MEETING,
     /** An endorsement, or a decision by one person. */
     APPROVE,
@@ -55,6 +61,7 @@ public record Task(
     public boolean isStep() {
       return switch (this) {
         case RECHECK,
+            SEND_PACK,
             SIGN_OFF_REPORT,
             CHANGE_REPORT,
             WRITE_SECTION,
@@ -137,9 +144,29 @@ public record Task(
     return timing.from().filter(now::isBefore).isPresent();
   }
 
-  /** Whether its owner should do it now. A request for comments lapses at its due date. */
+  /** Whether it is overdue, or due within a week. */
+  boolean isPressing(Instant now) {
+    return isOverdue(now)
+        || dueBefore().filter(due -> due.isAfter(now) && due.isBefore(now.plus(SOON))).isPresent();
+  }
+
+  /** Whether its owner should do it now. Commenting and sending a pack lapse at their dates. */
   public boolean isCurrent(Instant now) {
-    return !rank.queued() && !isAhead(now) && !(kind == Kind.COMMENT && isOverdue(now));
+    boolean lapsed =
+        (kind == Kind.COMMENT || kind == Kind.SEND_PACK)
+            && dueBefore().filter(due -> !now.isBefore(due)).isPresent();
+    return !rank.queued() && !isAhead(now) && !lapsed;
+  }
+
+  /** Whether the other task differs at most in who owes it. */
+  public boolean isSameWorkAs(Task other) {
+    return kind == other.kind && review.equals(other.review) && step.equals(other.step);
+  }
+
+  /** Says whom the review is waiting for, given how many owe this work. */
+  public String waitingFor(long owners) {
+    String several = owners + (kind.isForAgency() ? " agencies" : " people");
+    return "Waiting for " + (owners > 1 ? several : owner.name());
   }
 
   /** Whether it belongs on a review's page: it is that review's, or the case's own. */
@@ -149,6 +176,14 @@ public record Task(
 
   Task ranked(Rank other) {
     return new Task(review, step, kind, owner, name, timing, other);
+  }
+
+  /** Returns a copy that arose no earlier than the day. */
+  Task arisingOn(LocalDate day) {
+    return day.isAfter(timing.since())
+        ? new Task(
+            review, step, kind, owner, name, new Timing(day, timing.from(), timing.due()), rank)
+        : this;
   }
 
   Task notBefore(Optional<Instant> from) {

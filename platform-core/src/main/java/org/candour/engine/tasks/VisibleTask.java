@@ -69,11 +69,13 @@ public record VisibleTask(Task task, boolean own) {
 
   /**
    * Returns what a review is waiting for: the reader's most urgent task, or else another person's,
-   * or else the first whose time is still to come.
+   * or else the first whose time is still to come. Another person's comes first if it is overdue or
+   * due this week and none of the reader's is.
    */
   public static Optional<VisibleTask> next(List<VisibleTask> tasks, Instant now) {
     Comparator<VisibleTask> ownFirst =
-        Comparator.comparing((VisibleTask shown) -> !shown.own())
+        Comparator.comparing((VisibleTask shown) -> !shown.isPressingAmong(tasks, now))
+            .thenComparing(shown -> !shown.own())
             .thenComparing(VisibleTask::task, Task.mostUrgent(now));
     return tasks.stream()
         .filter(shown -> shown.task().isCurrent(now))
@@ -81,9 +83,27 @@ public record VisibleTask(Task task, boolean own) {
         .or(
             () ->
                 tasks.stream()
-                    .filter(shown -> shown.task().isAhead(now))
+                    .filter(
+                        shown ->
+                            shown.task().isAhead(now) && shown.task().kind() != Task.Kind.SEND_PACK)
                     .min(
                         Comparator.comparing(shown -> shown.task().timing().from().orElseThrow())));
+  }
+
+  /**
+   * An agency's late answer is represented by the reader's own task of chasing it, which has no
+   * date once the review has gone on without it.
+   */
+  public boolean isPressingAmong(List<VisibleTask> tasks, Instant now) {
+    return task.isPressing(now)
+        && (own || tasks.stream().noneMatch(other -> other.own() && other.chases(task, now)));
+  }
+
+  private boolean chases(Task other, Instant now) {
+    return task.kind() == Task.Kind.CHASE
+        && task.review().equals(other.review())
+        && task.step().equals(other.step())
+        && (task.isCurrent(now) || task.dueBefore().isEmpty());
   }
 
   /** Returns {@link #next} among the tasks that concern one review. */

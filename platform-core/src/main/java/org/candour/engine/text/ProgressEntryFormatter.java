@@ -27,6 +27,10 @@ record ProgressEntryFormatter(CaseNames names) {
                   + Sentence.and(noticeSent.to().stream().map(names::person).sorted().toList())
                   + ". The task is complete when the email has been sent to all recipients."));
     }
+    if (event instanceof ProgressEvent.PackSent sent) {
+      return EntryText.of(
+          "Meeting pack sent: " + names.step(sent.review(), sent.step()), sent.step(), List.of());
+    }
     if (event instanceof SittingPlanned sittingPlanned) {
       return planned(sittingPlanned);
     }

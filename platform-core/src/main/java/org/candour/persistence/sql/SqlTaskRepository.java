@@ -46,7 +46,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       Object moment = SqlTimestamps.forComparison(now);
       return new Condition(
           "not r.queued and (r.available_from is null or r.available_from <= ?)"
-              + " and (r.purpose <> 'comment' or r.due_at > ?)",
+              + " and (r.purpose not in ('comment', 'send_pack') or r.due_at > ?)",
           List.of(moment, moment));
     }
 
@@ -108,7 +108,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   public List<String> dependingOnPeople(PartnershipId partnership) {
     return sql.query(
         "select distinct subject from open_task where partnership = ?"
-            + " and (owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%') order by subject",
+            + " and (owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%'"
+            + " or purpose = 'appoint_members') order by subject",
         row -> row.getString(1), List.of(partnership.value()));
   }
 

@@ -40,7 +40,7 @@ public final class ReviewPanelFixture {
   Register register() {
     return new Register(
         List.of(
-            new Agency("council", "council", Set.of("statutory-partner"), Optional.empty()),
+            new Agency("council", "The council", Set.of("statutory-partner"), Optional.empty()),
             new Agency("icb", "ICB", Set.of(), Optional.of("ccg")),
             new Agency("police", "Police", Set.of(), Optional.empty())),
         List.of(

@@ -21,6 +21,7 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,14 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             family: { duty: Family told, task: Tell the family, for each: family member, who: director, rule: NS-G-01 }
+        outcome:
+          name: Outcome
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            tell: { duty: Director told, task: Tell the director, who: manager, tells: director, rule: NS-G-01 }
+            sign: { duty: Signed, task: Sign it, who: director, rule: NS-G-01, within: 3 weeks, of: referral }
         watch:
           name: Watch
           concept: rapid review
@@ -123,14 +132,17 @@ class CaseTasksTest {
 
   /** Referred on Monday 2 March 2026. */
   private static CaseDriver referred(String type) {
-    FrameworkReadResult result =
-        new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
-    assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
-    return CaseDriver.of(result.framework().orElseThrow())
-        .post("manager", "director")
+    return unseated()
         .seat("member", "force", "panel", "police")
         .by("manager")
         .refers(type, "council", Map.of(), Map.of());
+  }
+
+  private static CaseDriver unseated() {
+    FrameworkReadResult result =
+        new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
+    assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
+    return CaseDriver.of(result.framework().orElseThrow()).post("manager", "director");
   }
 
   private List<Task> tasks(String person) {
@@ -209,12 +221,80 @@ class CaseTasksTest {
   void a_groups_decision_is_recorded_by_the_business_unit_from_the_day_of_its_meeting() {
     request();
     book("2026-03-04");
-    assertThat(names("manager")).isEmpty();
+    assertThat(names("manager")).doesNotContain("Record the decision");
 
     c.on("2026-03-04");
 
-    assertThat(names("manager")).containsExactly("Record the decision");
+    assertThat(names("manager")).contains("Record the decision");
     assertThat(names("member")).containsExactly("Send your return");
+  }
+
+  @Test
+  void the_pack_is_a_task_in_the_week_before_its_meeting_until_it_is_sent() {
+    request();
+    book("2026-03-10");
+    assertThat(names("manager")).isEmpty();
+
+    c.on("2026-03-03");
+    assertThat(names("manager")).containsExactly("Send the pack for the meeting");
+
+    c.does(new ProgressEvent.PackSent(CaseDriver.REVIEW, "decide", "m1"));
+    assertThat(names("manager")).isEmpty();
+  }
+
+  @Test
+  void an_unsent_pack_is_no_task_after_its_meeting() {
+    request();
+    book("2026-03-04");
+    c.on("2026-03-05");
+    assertThat(names("manager")).containsExactly("Record the decision");
+  }
+
+  @Test
+  void a_group_without_members_needs_them_before_it_can_decide() {
+    c = unseated().by("manager").refers("appraisal", "council", Map.of(), Map.of());
+    request();
+    book("2026-03-04");
+    c.on("2026-03-04");
+    assertThat(names("manager"))
+        .containsExactly("Appoint the members of the Panel before it meets");
+  }
+
+  @Test
+  void a_notice_that_is_being_sent_returns_only_if_its_emails_do_not_go() {
+    c = referred("outcome");
+    c.does(
+        new ProgressEvent.NoticeSent(CaseDriver.REVIEW, "tell", Set.of(new PersonId("director"))));
+    assertThat(names("manager")).isEmpty();
+
+    c.on("2026-03-03");
+    assertThat(names("manager"))
+        .containsExactly("Check the emails that have not gone: Tell the director");
+  }
+
+  @Test
+  void another_persons_task_is_next_once_it_is_due_this_week_and_the_readers_is_not() {
+    c = referred("outcome");
+    assertThat(next("manager")).isEqualTo("Tell the director");
+
+    c.on("2026-03-20");
+    assertThat(next("manager")).isEqualTo("Sign it");
+  }
+
+  @Test
+  void a_return_that_the_review_went_on_without_is_not_its_next_task() {
+    decide();
+    c.on("2026-03-10");
+    assertThat(next("manager")).isNotEqualTo("Send your return");
+  }
+
+  private String next(String person) {
+    CaseTasks tasks = new CaseTasks(c.caseFile(), c.assessment());
+    List<VisibleTask> visible =
+        tasks.all().stream()
+            .map(task -> new VisibleTask(task, tasks.isFor(task, new PersonId(person))))
+            .toList();
+    return VisibleTask.next(visible, c.now()).orElseThrow().task().name();
   }
 
   @Test

@@ -12,6 +12,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.Badge;
 
 /**
@@ -20,7 +22,7 @@ import org.candour.web.common.Badge;
  * @param href where the reader does it; empty if they cannot
  * @param due its due date; empty if it has none
  * @param deadlines how its dates were calculated
- * @param waitsFor why it cannot start yet
+ * @param waitsFor why it cannot start yet, or what completes it
  */
 public record StepRow(
     String name,
@@ -45,6 +47,22 @@ public record StepRow(
     Optional<StepDeadline> first =
         open.stream().findFirst().filter(due -> due.dueBefore().isPresent());
     StepActions actions = new StepActions(view, review, status);
+    Optional<StepStatus> completedBy =
+        status.step().doneWith().filter(other -> !status.isDone()).flatMap(review::step);
+    if (completedBy.isPresent()) {
+      return new StepRow(
+          status.step().name(),
+          "",
+          owner(view, status, open),
+          first.map(DeadlineView::day).orElse(""),
+          first
+              .filter(due -> due.state() == StepDeadline.State.OVERDUE)
+              .map(due -> Badge.of(due, now))
+              .orElse(new Badge(Badge.Look.REST, "Date only")),
+          List.of(),
+          DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
+          List.of("It is completed when “" + completedBy.get().step().name() + "” is recorded."));
+    }
     return new StepRow(
         status.state() == StepStatus.State.WITH_LADDER
             ? "Settle the disagreement: " + status.step().name()
@@ -53,10 +71,23 @@ public record StepRow(
         actions.url().orElse(""),
         owner(view, status, open),
         first.map(DeadlineView::day).orElse(""),
-        badge(status, first, now),
+        isBeingSent(view, review, status)
+            ? new Badge(Badge.Look.TRACK, "Being sent")
+            : badge(status, first, now),
         actions.others(),
         DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
         status.waitsFor().stream().map(Reason::message).toList());
+  }
+
+  private static boolean isBeingSent(CaseView view, ReviewStatus review, StepStatus status) {
+    return view.tasks().stream()
+        .map(VisibleTask::task)
+        .anyMatch(
+            task ->
+                task.kind() == Task.Kind.CHECK_DELIVERY
+                    && task.isAhead(view.assessment().about())
+                    && task.review().equals(review.review())
+                    && task.step().equals(status.step().id()));
   }
 
   private static String owner(CaseView view, StepStatus status, List<StepDeadline> open) {

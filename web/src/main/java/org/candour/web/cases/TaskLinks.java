@@ -8,6 +8,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
 import org.candour.web.common.Urls;
 
@@ -26,6 +27,15 @@ public record TaskLinks(CaseView view) {
       case CHASE -> ReturnUrls.tab(view);
       case RETURN, REPLY -> form(task, task.review().equals(ReviewType.OF_CASE) ? "do" : "return");
       case BOOK, BOOK_AHEAD -> form(task, "plan-meeting");
+      case SEND_PACK ->
+          view.assessment()
+              .review(task.review())
+              .flatMap(review -> review.step(PackTask.decisionOf(task)))
+              .flatMap(decision -> meetingUrl(task.review(), decision))
+              .map(meeting -> meeting + "/packs")
+              .orElse(base + "/meetings");
+      case APPOINT_MEMBERS -> Urls.of("p", view.caller().user().partnership().value(), "people");
+      case CHECK_DELIVERY -> form(task, "do");
       case DECIDE_AT_MEETING ->
           meetingUrl(task.review(), status(task)).orElseGet(() -> form(task, "plan-meeting"));
       case REQUEST_RETURNS ->

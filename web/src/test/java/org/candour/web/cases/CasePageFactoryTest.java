@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -13,7 +14,12 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.PaperView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.TemplateParameters;
 import org.candour.application.common.store.ReadKind;
+import org.candour.config.FrameworkReader;
+import org.candour.config.TemplateCatalogue;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
@@ -78,6 +84,32 @@ class CasePageFactoryTest {
     String html = HistoryPageFixture.html(view);
     assertTrue(html.contains("Referred: " + scenes.type.name()), html);
     assertFalse(html.contains(">Recorded<"), html);
+  }
+
+  @Test
+  void show_a_duty_that_another_step_completes_as_a_date() {
+    String page = stepsPage(CasePageFixture.withStep("mk-together", "facilitate"));
+
+    assertTrue(page.contains("It is completed when “"), page);
+    assertFalse(page.contains("Facilitate the rapid review"), page);
+  }
+
+  @Test
+  void escape_the_name_of_a_review_once() {
+    String text =
+        TemplateCatalogue.firstVersionText(
+            "children",
+            new TemplateParameters(
+                new PartnershipId("north"),
+                "North",
+                "england-and-wales",
+                LocalDate.of(2026, 1, 1)));
+    Framework policy =
+        new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
+
+    String html = stepsPage(CasePageFixture.of(policy, policy.caseTypes().get(0)).orElseThrow());
+
+    assertTrue(html.contains("Tasks and dates: Rapid review of a child&#39;s case"), html);
   }
 
   @Test

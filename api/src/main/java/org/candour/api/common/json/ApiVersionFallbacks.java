@@ -115,6 +115,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReturnEvent.ReturnRestricted.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  ProgressEvent.PackSent.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
                   ProgressEvent.NoticeSent.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(FileEvent.FileAttached.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(

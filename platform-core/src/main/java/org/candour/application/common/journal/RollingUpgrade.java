@@ -12,6 +12,7 @@ import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
@@ -35,6 +36,7 @@ public final class RollingUpgrade {
           BusinessEvent.MeetingSubmitted.class,
           ReportEvent.ReportRedirected.class,
           AccessEvent.InviteeJoined.class,
+          ProgressEvent.PackSent.class,
           ReturnEvent.ReturnClosed.class,
           ReturnEvent.MoreTimeAsked.class,
           ReturnEvent.ColleagueProposed.class,

@@ -26,4 +26,7 @@ public record DueRow(
     String state) {
   /** The state of a target date, which is never overdue. */
   public static final String AIM = "target";
+
+  /** The state of a group's recurring work until the group first meets. It is nobody's task. */
+  public static final String DORMANT = "dormant";
 }

@@ -36,6 +36,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.tasks.PackTask;
 import org.candour.engine.validation.Authority;
 
 /** Sends a meeting's packs to its members, and completes the tasks that the policy ties to that. */
@@ -154,6 +155,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
         .forEach(task -> complete(context, task, answers));
+    readableItems().forEach(this::recordSent);
     // The latest pack goes with any earlier ones that are unsent, or that it was first sent with.
     List<PackRow> packs = preparer.reloaded().packs();
     PackRow latest = packs.get(packs.size() - 1);
@@ -220,14 +222,36 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
         .toList();
   }
 
-  /** Returns the tasks in case id order, which keeps the lock order consistent. */
   private List<PapersTask> tasks() {
+    return readableItems().flatMap(this::tasks).distinct().toList();
+  }
+
+  /** Returns the items in case id order, which keeps the lock order consistent. */
+  private Stream<MeetingStatus.ItemStanding> readableItems() {
     return meeting().status().items().stream()
         .filter(item -> request.reads(item.caseId(), item.review()))
-        .sorted(Comparator.comparing(MeetingStatus.ItemStanding::caseId))
-        .flatMap(this::tasks)
-        .distinct()
-        .toList();
+        .sorted(Comparator.comparing(MeetingStatus.ItemStanding::caseId));
+  }
+
+  /** Ends the task of sending the pack in a case where no duty stands for it. */
+  private void recordSent(MeetingStatus.ItemStanding item) {
+    LoadedCase loaded = request.data().cases().load(item.caseId(), request.now());
+    boolean outstanding =
+        loaded
+            .assessment()
+            .review(item.review())
+            .filter(
+                review ->
+                    PackTask.isOutstanding(
+                        loaded.caseFile().journal(), review, item.step(), target.meeting()))
+            .isPresent();
+    if (outstanding) {
+      new CaseCommandHandler(new CommandContext(request, CommandOptions.now()))
+          .appendIfAccepted(
+              request.tx().cases().byId(request.partnership(), item.caseId()).orElseThrow(),
+              loaded.journal(),
+              List.of(new ProgressEvent.PackSent(item.review(), item.step(), target.meeting())));
+    }
   }
 
   private Stream<PapersTask> tasks(MeetingStatus.ItemStanding item) {

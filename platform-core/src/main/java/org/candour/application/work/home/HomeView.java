@@ -50,7 +50,7 @@ public record HomeView(
   /**
    * The user's next meeting.
    *
-   * @param hasPack whether a pack has been created for the meeting
+   * @param hasPack whether a pack has been sent for the meeting
    * @param toDeclare the references of the cases on its agenda that need their declarations
    */
   public record NextMeeting(ListRows.MeetingRow meeting, boolean hasPack, List<String> toDeclare) {}

@@ -157,13 +157,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
                 new LiveReviews.NextTask(
                     next.task(),
                     next.own(),
-                    (int)
-                        review.tasks().stream()
-                            .filter(
-                                task ->
-                                    task.kind() == next.task().kind()
-                                        && task.step().equals(next.task().step()))
-                            .count(),
+                    (int) review.tasks().stream().filter(next.task()::isSameWorkAs).count(),
                     lateBy(next.task(), review.row().type())));
   }
 

@@ -66,11 +66,12 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
     String about = new PackTarget.OfMeeting(meeting.body(), meeting.meeting()).about();
     return new HomeView.NextMeeting(
         meeting,
-        !request
+        request
             .tx()
             .repository(PackRepository.class)
             .of(request.partnership(), Ids.ofBody(meeting.body()), about)
-            .isEmpty(),
+            .stream()
+            .anyMatch(pack -> pack.sent().isPresent()),
         toDeclare(meeting));
   }
 

@@ -17,7 +17,6 @@ import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.engine.meetings.BodyFile;
-import org.candour.engine.tasks.TaskOwner;
 
 /**
  * The dated rows of a work list, soonest first: the caller's own tasks, or everyone's deadlines.
@@ -84,10 +83,8 @@ sealed interface DatedWork {
           request,
           scope,
           request.tx().dueDates().ofBodies(request.partnership(), journals).stream()
-              .filter(
-                  row ->
-                      scope.responsibleParty().contains(TaskOwner.codeFor(row.responsibleParty())))
               .filter(row -> row.dueAt().isBefore(request.now().plus(NOTICE)))
+              .filter(new WorkRowMapper(request, scope.responsibleParty())::isOwnRecurring)
               .toList());
     }
 

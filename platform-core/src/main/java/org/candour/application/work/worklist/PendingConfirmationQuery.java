@@ -22,6 +22,11 @@ record PendingConfirmationQuery(RequestContext request) {
   /** How long a confirmation request stays on the list. */
   private static final Duration MAX_AGE = Duration.ofDays(28);
 
+  /**
+   * How long a record that already counts is offered for checking. Its case goes on offering it.
+   */
+  private static final Duration MAX_OPTIONAL_AGE = Duration.ofDays(7);
+
   List<ListRows.ToConfirm> all() {
     List<UnconfirmedAttendanceRow> rows =
         request
@@ -32,7 +37,10 @@ record PendingConfirmationQuery(RequestContext request) {
                 request.person(),
                 request.caller().inBusinessUnit(),
                 request.now().minus(MAX_AGE),
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE)
+            .stream()
+            .filter(row -> row.waits() || row.at().isAfter(request.now().minus(MAX_OPTIONAL_AGE)))
+            .toList();
     Map<String, StoredCase> cases =
         accessibleCases(rows.stream().map(UnconfirmedAttendanceRow::caseId).distinct().toList());
     Map<String, List<JournalEntry>> bodies = new HashMap<>();

@@ -115,6 +115,14 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         row.task());
   }
 
+  /** A group gives the business unit its recurring work only if it has members and has met. */
+  boolean isOwnRecurring(DueRow row) {
+    String party = row.responsibleParty();
+    return mine.contains(TaskOwner.codeFor(party))
+        && !row.state().equals(DueRow.DORMANT)
+        && !(party.startsWith("body:") && vacancies.vacancyMessage(party).isPresent());
+  }
+
   private boolean isMine(DueRow row) {
     boolean neverAnswers =
         request.caller().canSeeAccessLog() && row.responsibleParty().startsWith("agency:");
@@ -195,7 +203,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         duty.map(d -> d.owner().name()).orElse(bodyName),
         row.dueAt(),
         !request.now().isBefore(row.dueAt()),
-        mine.contains(TaskOwner.codeFor(row.responsibleParty())),
+        isOwnRecurring(row),
         Optional.of(new ListRows.Outside(body, duty.map(RecurringDuty::id))),
         Optional.empty(),
         Optional.empty(),

@@ -429,6 +429,7 @@ class JournalFormatTest {
         new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
         new CaseLinkEvent.CaseLinked("NO-2026-0002", CaseLinkEvent.Relation.SAME_FAMILY),
         new CaseLinkEvent.CaseUnlinked("NO-2026-0002"),
+        new ProgressEvent.PackSent("review-1", "decide", "m1"),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
         new InvitationEvent.PersonInvited(new PersonId("invited 1")),

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
@@ -194,6 +195,34 @@ class MeetingPreparationTest {
     assertThat(at.casework.cases().view(at.manager, at.reference).orElseThrow().history())
         .anyMatch(
             entry -> new Value.YesNo(true).equals(entry.event().answers().get("has-referral")));
+  }
+
+  @Test
+  void home_asks_for_the_pack_and_offers_it_to_members_only_once_it_is_sent(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    Supplier<List<String>> tasks =
+        () ->
+            at.casework.home().view(at.manager).orElseThrow().tasks().dated().stream()
+                .map(row -> row.stepName())
+                .toList();
+    Supplier<Boolean> offered =
+        () ->
+            at.casework
+                .home()
+                .view(at.panel.user("nurse"))
+                .orElseThrow()
+                .nextMeeting()
+                .orElseThrow()
+                .hasPack();
+    at.createPack();
+    assertThat(tasks.get()).contains("Send the pack for the meeting");
+    assertThat(offered.get()).isFalse();
+
+    done(at.send(at.manager));
+
+    assertThat(tasks.get()).doesNotContain("Send the pack for the meeting");
+    assertThat(offered.get()).isTrue();
+    assertThat(at.packs.list(at.manager, at.meeting).orElseThrow().newParts()).isZero();
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
@@ -29,9 +30,11 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
@@ -95,6 +98,36 @@ class WorkListTest {
     String id = db.openCase(db.here());
     db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
     db.run(tx -> tx.repository(TaskRepository.class).replace(db.here(), id, tasksFor(rows)));
+  }
+
+  @Test
+  void gives_the_business_unit_a_groups_meeting_only_if_it_has_members_and_has_met(TestStore db) {
+    TenantUser user = manager(db);
+    assertEquals(0, tasksWithPanelMeeting(db, user, "open"));
+
+    PanelFixture.appointed(db);
+    assertEquals(1, tasksWithPanelMeeting(db, user, "open"));
+    assertEquals(0, tasksWithPanelMeeting(db, user, DueRow.DORMANT));
+  }
+
+  private static long tasksWithPanelMeeting(TestStore db, TenantUser user, String state) {
+    Instant at = NOW.plus(Duration.ofDays(1));
+    DueRow row =
+        new DueRow(
+            Optional.empty(),
+            "NS-X",
+            RecurringDutyCalculator.MEETING,
+            "body:panel",
+            0,
+            "0@" + at,
+            at,
+            state);
+    db.run(
+        tx -> {
+          tx.journals().begin(db.here(), Ids.ofBody("panel"), "body");
+          tx.dueDates().replace(db.here(), Ids.ofBody("panel"), List.of(row));
+        });
+    return casework(db).lists().work(user, true, 1).due().total();
   }
 
   @Test

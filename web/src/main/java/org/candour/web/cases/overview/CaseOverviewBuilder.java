@@ -168,6 +168,7 @@ public record CaseOverviewBuilder(
             .sorted(Comparator.comparing(task -> task.dueBefore().orElse(Instant.MAX)))
             .toList();
     return new CasePage.Tasks(
+        awaited(all).stream().toList(),
         own.stream().limit(1).toList(),
         all.isEmpty()
             && view.reads(review.review())
@@ -175,6 +176,21 @@ public record CaseOverviewBuilder(
         own.stream().skip(1).toList(),
         (int) all.stream().filter(shown -> shown.own() && shown.task().rank().queued()).count(),
         new WaitingRows(view, background, returns).of(waiting));
+  }
+
+  /** Returns the review's next task, if it is another person's and pressing. */
+  private Optional<CasePage.Awaited> awaited(List<VisibleTask> all) {
+    return VisibleTask.next(all, now())
+        .filter(
+            next -> !next.own() && next.task().isCurrent(now()) && next.isPressingAmong(all, now()))
+        .map(VisibleTask::task)
+        .map(
+            task ->
+                new CasePage.Awaited(
+                    task.waitingFor(
+                        all.stream().filter(other -> other.task().isSameWorkAs(task)).count()),
+                    task.name(),
+                    OverviewTask.due(task, view)));
   }
 
   private CasePage.Review summary(ReviewStatus review, ReviewStatus shown) {

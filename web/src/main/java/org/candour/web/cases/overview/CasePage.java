@@ -3,6 +3,7 @@ package org.candour.web.cases.overview;
 import java.util.List;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ClockView;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.MeetingLine;
 import org.candour.web.cases.ReferralSummary;
@@ -53,17 +54,22 @@ public record CasePage(
   /**
    * The open tasks of the review and of the case itself.
    *
+   * @param awaited the review's next task, if it is another person's and is pressing
    * @param next the reader's most urgent task
    * @param finished whether the reader can see that the review has nothing outstanding
    * @param others their other current tasks
    * @param queued how many more of theirs follow these
    */
   public record Tasks(
+      List<Awaited> awaited,
       List<OverviewTask> next,
       boolean finished,
       List<OverviewTask> others,
       int queued,
       List<WaitingRow> waiting) {}
+
+  /** Another person's task that the review is waiting for. */
+  public record Awaited(String heading, String what, DueLabel due) {}
 
   /**
    * The parts that follow a decision to hold a review.

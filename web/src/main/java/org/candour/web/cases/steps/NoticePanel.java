@@ -16,14 +16,20 @@ import org.candour.web.common.Link;
  * @param to the recipients
  * @param others the parties that must be notified by other means
  * @param failures a link to the failed deliveries; its URL is empty if there are none
+ * @param onItsWay whether its emails will complete the step, so that there is nothing to record
  */
 public record NoticePanel(
-    String action, List<String> sentences, List<String> to, List<String> others, Link failures) {
+    String action,
+    List<String> sentences,
+    List<String> to,
+    List<String> others,
+    Link failures,
+    boolean onItsWay) {
   private static final Link NO_LINK = Link.to("", "");
 
   /** Returns the empty panel, for a step without a notice. */
   static NoticePanel none() {
-    return new NoticePanel("", List.of(), List.of(), List.of(), NO_LINK);
+    return new NoticePanel("", List.of(), List.of(), List.of(), NO_LINK, false);
   }
 
   static NoticePanel of(NoticeView notice, String action, String mail) {
@@ -36,7 +42,8 @@ public record NoticePanel(
           notice.manualRecipients(),
           sending.failed().isEmpty()
               ? NO_LINK
-              : Link.to("Check the emails that were not sent", mail));
+              : Link.to("Check the emails that were not sent", mail),
+          sending.failed().isEmpty() && notice.manualRecipients().isEmpty());
     }
     List<String> before =
         notice.alreadyNotified().map(NoticePanel::describeEarlierMail).stream().toList();
@@ -50,7 +57,8 @@ public record NoticePanel(
           Stream.concat(before.stream(), Stream.of(message)).toList(),
           names(notice.to()),
           notice.manualRecipients(),
-          NO_LINK);
+          NO_LINK,
+          false);
     }
     return new NoticePanel(
         "",
@@ -59,7 +67,8 @@ public record NoticePanel(
             : List.of(before.get(0) + " Everyone has now been notified. Record it below."),
         List.of(),
         notice.manualRecipients(),
-        NO_LINK);
+        NO_LINK,
+        false);
   }
 
   private static String describeEarlierMail(NoticeView.Notified notified) {

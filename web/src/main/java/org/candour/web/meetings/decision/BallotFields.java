@@ -50,9 +50,6 @@ record BallotFields(
   private static final String CASTING = "casting-vote";
   private static final String DISSENT = "dissent";
 
-  /** The hidden field that lists the voters whom the page showed. */
-  private static final String SHOWN = "voters";
-
   static boolean hasInput(FormData data) {
     return !data.all(DISSENT).isEmpty()
         || data.after(VOTE).stream().anyMatch(voter -> !data.text(VOTE + voter).isEmpty());
@@ -187,12 +184,7 @@ record BallotFields(
     }
     Set<String> voters =
         voters().stream().map(voter -> voter.person().value()).collect(Collectors.toSet());
-    // Nobody is taken to have agreed unless the page gave the chance to say otherwise.
-    boolean unseen =
-        !isCounted()
-            && formData.fields().containsKey(SHOWN)
-            && !formData.all(SHOWN).containsAll(voters);
-    return unseen || !voters.containsAll(formData.all(DISSENT))
+    return !voters.containsAll(formData.all(DISSENT))
         ? List.of(
             FieldError.input(
                 "votes", "The attendance has changed. Check who disagreed, then record this again"))

@@ -46,7 +46,6 @@ public class AttentionLinks {
     return Stream.of(
             referredTexts(caller, attention.referredTexts()),
             approvals(caller, pending, attention.approvals()),
-            meetingRecords(caller, pending, false),
             accessRequests(caller, pending),
             accounts(caller, attention.accounts()),
             attention.learning().stream().map(SharedLearningLine::task).toList(),
@@ -87,8 +86,7 @@ public class AttentionLinks {
   /**
    * Links to the meeting records that count only once confirmed, or to those that already count.
    */
-  private static List<Link> meetingRecords(
-      Caller caller, HomeView.Pending pending, boolean waiting) {
+  static List<Link> meetingRecords(Caller caller, HomeView.Pending pending, boolean waiting) {
     return pending.records().stream()
         .filter(record -> record.waits() == waiting)
         .map(

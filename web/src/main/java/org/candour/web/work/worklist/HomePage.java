@@ -21,6 +21,7 @@ import org.candour.web.common.Urls;
  *
  * @param base the URL of the partnership
  * @param attention approvals, requests and failures that need the user's attention
+ * @param recentRecords records of meetings that the user may check, but need not
  * @param firstSteps advice for someone who has just joined; otherwise empty
  */
 public record HomePage(
@@ -29,6 +30,7 @@ public record HomePage(
     String heading,
     HomeSummary summary,
     List<Link> attention,
+    List<Link> recentRecords,
     List<FirstStep> firstSteps,
     ReviewTable reviews,
     Tasks tasks,
@@ -78,9 +80,10 @@ public record HomePage(
             : CaseDates.full(today, today),
         HomeSummary.of(view, attention.size()),
         attention,
+        AttentionLinks.meetingRecords(caller, view.pending(), false),
         view.newcomer() ? firstSteps(caller, base) : List.of(),
         ReviewTable.of(view),
-        tasks(view, attention, base),
+        tasks(view, base),
         MonthCalendar.of(view),
         overdueActions(view.overdueActions(), base),
         meetings(view),
@@ -91,16 +94,14 @@ public record HomePage(
             : PartnershipLinks.outsideMenu(caller));
   }
 
-  private static Tasks tasks(HomeView view, List<Link> attention, String base) {
+  private static Tasks tasks(HomeView view, String base) {
     Caller caller = view.caller();
     List<TaskLine> tasks =
         Stream.concat(
                 view.tasks().dated().stream().map(row -> TaskLine.of(row, caller, view.now())),
                 view.tasks().undated().stream().map(task -> TaskLine.of(task, caller, view.now())))
             .toList();
-    // The headline also counts the items needing attention, which the full list leaves out.
-    boolean more =
-        view.tasks().total() > tasks.size() && !view.tasks().more() && attention.isEmpty();
+    boolean more = view.tasks().total() > tasks.size() && !view.tasks().more();
     String text = more ? "All " + Counts.of(view.tasks().total(), "task") : "All tasks";
     return new Tasks(
         tasks, Link.to(text, base + "/work" + WorkPage.query(true, ListRows.WorkFilter.Due.ALL)));

@@ -67,7 +67,7 @@ public record HomeSummary(String headline, String detail) {
   }
 
   private static HomeSummary personal(HomeView view, int attention) {
-    long tasks = view.tasks().total() + attention;
+    long tasks = view.tasks().total();
     String meeting =
         view.nextMeeting()
             .filter(next -> !next.meeting().startsAt().start().isBefore(view.now()))
@@ -76,7 +76,13 @@ public record HomeSummary(String headline, String detail) {
                     "Your next meeting is on " + MeetingCard.when(next.meeting(), view.now()) + ".")
             .orElse("");
     if (tasks == 0) {
-      return new HomeSummary("You have no tasks.", meeting);
+      return new HomeSummary(
+          attention == 0
+              ? "You have no tasks."
+              : Sentence.capitalise(Counts.of(attention, "item"))
+                  + Plural.choose(attention, " needs", " need")
+                  + " your attention.",
+          meeting);
     }
     boolean overdue = view.tasks().dated().stream().anyMatch(ListRows.WorkRow::overdue);
     return new HomeSummary(

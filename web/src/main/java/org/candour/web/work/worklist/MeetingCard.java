@@ -15,7 +15,7 @@ import org.candour.web.common.Urls;
 /**
  * View model for a member's next meeting.
  *
- * @param pack the URL of its pack; empty until there is one
+ * @param pack the URL of its pack; empty until one is sent
  * @param reply the URL for accepting or sending apologies; empty once the meeting has begun
  * @param declarations the declarations that they must make before they can read the papers
  */

@@ -199,15 +199,16 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     if (task.isAhead(view.now())) {
       LocalDate day = LondonTime.dayOf(task.timing().from().orElseThrow());
       return Link.to(
-          task.kind() == Task.Kind.DECIDE_AT_MEETING
-              ? "Waiting for the meeting"
-              : "Nothing to do until " + CaseDates.brief(day, LondonTime.dayOf(view.now())),
+          switch (task.kind()) {
+            case DECIDE_AT_MEETING -> "Waiting for the meeting";
+            case CHECK_DELIVERY -> "A notice is being sent";
+            default -> "Nothing to do until " + CaseDates.brief(day, LondonTime.dayOf(view.now()));
+          },
           "");
     }
     if (next.own()) {
       return Link.to(task.name(), TaskLine.href(view.caller(), reference, task));
     }
-    String several = next.owners() + (task.kind().isForAgency() ? " agencies" : " people");
-    return Link.to("Waiting for " + (next.owners() > 1 ? several : task.owner().name()), "");
+    return Link.to(task.waitingFor(next.owners()), "");
   }
 }

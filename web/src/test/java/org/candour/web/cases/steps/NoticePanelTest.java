@@ -66,6 +66,26 @@ class NoticePanelTest {
   }
 
   @Test
+  void does_not_ask_to_be_recorded_while_its_emails_are_queued() {
+    Sending queued = new Sending(Instant.parse("2026-01-14T09:15:00Z"), List.of(ANN), List.of());
+    String html =
+        page(
+            new NoticeView(
+                "review-1",
+                "told",
+                "Agencies told",
+                "There is an outcome.",
+                List.of(ANN),
+                List.of(),
+                List.of(),
+                false,
+                Optional.of(queued),
+                Optional.empty()));
+    assertTrue(html.contains("This task will be completed for you"), html);
+    assertFalse(html.contains("Record it yourself"), html);
+  }
+
+  @Test
   void has_no_button_while_it_is_on_its_way_or_once_mail_has_done_its_part() {
     Instant since = Instant.parse("2026-01-14T09:15:00Z");
     String failed =

@@ -86,9 +86,11 @@ class DecisionAtMeetingTest {
   }
 
   @Test
-  void asks_again_if_someone_would_agree_whom_the_page_did_not_list() {
+  void asks_again_only_if_someone_who_disagreed_is_no_longer_present() {
     fields.putSingle("voters", "");
+    assertThat(FieldError.messageFor("votes", form().checkAnswers(data()))).isEmpty();
 
+    fields.putSingle("dissent", "someone-who-left");
     assertThat(FieldError.messageFor("votes", form().checkAnswers(data())))
         .startsWith("The attendance has changed");
   }

@@ -27,6 +27,7 @@ import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -192,6 +193,15 @@ class HomePageTest {
             "Chase The hospital",
             "5 overdue actions",
             "agency=police");
+  }
+
+  @Test
+  void counts_in_its_headline_only_what_the_task_list_shows() {
+    HomePage page =
+        HomePage.of(
+            view(PrimaryRole.MEMBER, LiveReviews.NONE),
+            List.of(Link.to("Confirm the minutes", "/m")));
+    assertThat(page.summary().headline()).isEqualTo("You have 1 task.");
   }
 
   @Test

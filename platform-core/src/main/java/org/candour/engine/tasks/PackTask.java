@@ -1,0 +1,74 @@
+package org.candour.engine.tasks;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.validation.Journal;
+
+/**
+ * The task of sending the pack for a booked meeting. A policy's own duty to send the papers takes
+ * its place once that opens.
+ */
+public final class PackTask {
+  /** How long before the meeting it appears. */
+  private static final int NOTICE_DAYS = 7;
+
+  /**
+   * Keeps its key apart from that of recording the decision. No real step has a space in its id.
+   */
+  private static final String PREFIX = "pack ";
+
+  private PackTask() {}
+
+  /** Returns the id of the step that the task's meeting is to take. */
+  public static String decisionOf(Task task) {
+    return task.step().substring(PREFIX.length());
+  }
+
+  /** Whether the case has yet to record that the pack was sent for a step's meeting. */
+  public static boolean isOutstanding(
+      Journal journal, ReviewStatus review, String step, String meeting) {
+    return review.step(step).filter(status -> !status.isDone()).isPresent()
+        && review.steps().stream().noneMatch(status -> coversPapers(status, step))
+        && journal
+            .active(ProgressEvent.PackSent.class)
+            .noneMatch(new ProgressEvent.PackSent(review.review(), step, meeting)::equals);
+  }
+
+  private static boolean coversPapers(StepStatus status, String decision) {
+    return status.step() instanceof Step.Obligation duty
+        && duty.completedBy(MeetingTask.Kind.PAPERS).equals(Optional.of(decision))
+        && (status.state() == StepStatus.State.MET || ReviewProgress.isActionable(status));
+  }
+
+  static Optional<Task> of(Journal journal, ReviewStatus review, String step, EventTime starts) {
+    LocalDate from = starts.day().minusDays(NOTICE_DAYS);
+    Instant until = starts.dayOnly() ? LondonTime.endOf(starts.day()) : starts.start();
+    return journal
+        .active(ProgressEvent.SittingPlanned.class)
+        .filter(planned -> planned.review().equals(review.review()) && planned.step().equals(step))
+        .reduce((earlier, later) -> later)
+        .filter(planned -> isOutstanding(journal, review, step, planned.meeting()))
+        .map(
+            planned ->
+                new Task(
+                    review.review(),
+                    PREFIX + step,
+                    Task.Kind.SEND_PACK,
+                    TaskOwner.BUSINESS_UNIT,
+                    "Send the pack for the meeting",
+                    new Task.Timing(
+                        from,
+                        Optional.of(LondonTime.startOf(from)),
+                        Optional.of(new Task.Due(until, true, ""))),
+                    Task.Rank.FIRST));
+  }
+}

@@ -1,0 +1,100 @@
+package org.candour.engine.tasks;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.access.RecipientResolver;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/** Adjusts a step's task for entries that its status does not show. */
+record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review) {
+  /** How long a notice's emails may take before someone should look at them. */
+  private static final Duration DELIVERY = Duration.ofHours(1);
+
+  Task applyTo(Task task) {
+    StepStatus status = review.step(task.step()).orElseThrow();
+    Task dated = trigger(status.step()).map(task::arisingOn).orElse(task);
+    return noticeOnItsWay(task, status.step())
+        .map(sent -> awaitingDelivery(dated, sent))
+        .orElse(dated);
+  }
+
+  /** A step that a cost or an impact check opens has not waited since the referral. */
+  private Optional<LocalDate> trigger(Step step) {
+    Stream<KnownEntry> entries = Stream.empty();
+    if (step.dependsOn(RecordFigure.BUDGET)) {
+      entries =
+          caseFile
+              .journal()
+              .activeEntries(CommissionEvent.CostRecorded.class)
+              .filter(
+                  known ->
+                      known.event() instanceof CommissionEvent.CostRecorded cost
+                          && cost.review().equals(review.review()));
+    } else if (step.items().isFor(StepItems.ForEach.UNCHANGED_RESULT)) {
+      entries = caseFile.journal().activeEntries(ActionPlanEvent.ImpactChecked.class);
+    }
+    return entries.map(known -> known.happened().day()).max(LocalDate::compareTo);
+  }
+
+  /** Returns the entry that emailed a notice, if that leaves nobody to be told by other means. */
+  private Optional<KnownEntry> noticeOnItsWay(Task task, Step step) {
+    if (task.kind() != Task.Kind.DO
+        || !(step instanceof Step.Obligation duty)
+        || duty.recipients().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review.review(), step.id()));
+    return caseFile
+        .journal()
+        .active()
+        .filter(known -> ReviewStepKey.from(known.event()).equals(key))
+        .reduce((earlier, later) -> later)
+        .filter(known -> known.sequence() > openedBy(step))
+        .filter(
+            known ->
+                known.event() instanceof ProgressEvent.NoticeSent sent && reachesAll(sent, duty));
+  }
+
+  private long openedBy(Step step) {
+    return step.guard()
+        .prerequisites()
+        .flatMap(after -> review.step(after.step()).flatMap(StepStatus::sequence).stream())
+        .max(Long::compare)
+        .orElse(0L);
+  }
+
+  private boolean reachesAll(ProgressEvent.NoticeSent sent, Step.Obligation duty) {
+    RecipientResolver recipients = new RecipientResolver(caseFile, assessment, review);
+    return duty.recipients().stream()
+        .allMatch(
+            party ->
+                recipients.unreachable(party).isEmpty()
+                    && sent.to().containsAll(recipients.people(party)));
+  }
+
+  /** Delivery completes the step, so the task returns only if the emails have not gone. */
+  private static Task awaitingDelivery(Task task, KnownEntry sent) {
+    return new Task(
+            task.review(),
+            task.step(),
+            Task.Kind.CHECK_DELIVERY,
+            task.owner(),
+            "Check the emails that have not gone: " + task.name(),
+            task.timing(),
+            task.rank())
+        .notBefore(Optional.of(sent.entry().metadata().recorded().plus(DELIVERY)));
+  }
+}
