@@ -1,11 +1,11 @@
 package org.candour.application.reviews.reports;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
