@@ -1,5 +1,6 @@
 package org.candour.deploy.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,6 +45,10 @@ class AccessIT extends BrowserTest {
       listed |= v.page().content().contains(reference);
     }
     return listed;
+  }
+
+  private static Locator agenda(Page page) {
+    return page.locator(".app-meeting__items > li");
   }
 
   private static int openCases(BrowserUser v) {
@@ -105,6 +110,8 @@ class AccessIT extends BrowserTest {
     screenshot(page, "agencies-and-contacts");
     v.press("Request returns");
     v.assertShows("1 agency");
+    page.navigate("/kept");
+    assertFalse(page.content().contains(reference(aCase)), "a sent request leaves no draft");
     page.navigate(aCase + "/access");
     v.assertShows("Tom Ferris, contact");
     assertAccessible(page);
@@ -146,7 +153,7 @@ class AccessIT extends BrowserTest {
     int before = openCases(v);
     assertTrue(isMentioned(v, aCase));
     page.navigate(meeting);
-    int items = page.locator(".app-quorum").count();
+    int items = agenda(page).count();
     page.navigate(aCase + "/manage");
     page.locator("a:has-text('Declare a conflict of interest')").click();
     assertAccessible(page);
@@ -157,7 +164,7 @@ class AccessIT extends BrowserTest {
     assertFalse(isMentioned(v, aCase, meeting, "/p/mk-together/work?whose=all"));
     assertEquals(before - 1, openCases(v));
     page.navigate(meeting);
-    assertEquals(items - 1, page.locator(".app-quorum").count());
+    assertEquals(items - 1, agenda(page).count());
     v.assertNotFound(aCase);
 
     v.signInAs("Grace Adeyemi");
@@ -168,7 +175,8 @@ class AccessIT extends BrowserTest {
     assertAccessible(page);
     screenshot(page, "who-may-open");
     v.arrive(meeting, "susan-bright", "david-oyelaran");
-    assertTrue(page.content().contains("Declared an interest and withdrew"));
+    assertThat(page.locator(".app-attendance tr:has-text('Susan Bright')"))
+        .containsText("Withdraws from item");
     page.navigate(aCase + "/access");
     v.press("The conflict has ended");
     v.assertShows("Access to this case has been updated");
@@ -243,21 +251,20 @@ class AccessIT extends BrowserTest {
     v.press("Book the meeting");
     v.signInAs("Karen Shaw");
     page.navigate(meeting);
-    assertEquals(0, page.locator(".app-quorum").count());
+    assertEquals(0, agenda(page).count());
     v.signInAs("Grace Adeyemi");
     page.navigate(meeting);
-    Locator first = page.locator(".app-quorum").first();
-    first.locator("summary:has-text('Guests for this item')").click();
-    first.locator("select[id^='guest-']").selectOption("karen-shaw");
-    first.locator("button:has-text('Invite to this item')").click();
+    page.locator("summary:has-text('Guests for this item')").click();
+    v.answer("guest", "karen-shaw");
+    v.press("Invite to this item");
     v.assertShows("The invitation has been recorded");
     assertAccessible(page);
     screenshot(page, "invited");
     v.signInAs("Karen Shaw");
     page.navigate(meeting);
-    assertEquals(1, page.locator(".app-quorum").count());
+    assertEquals(1, agenda(page).count());
     v.assertShows("You are invited to this item");
-    assertEquals(0, page.locator(".app-quorum a[href*='/cases/']").count());
+    assertEquals(0, page.locator("main a[href*='/cases/']").count());
     assertAccessible(page);
     screenshot(page, "as-invited");
     v.assertNotFound(firstCase);

@@ -1,5 +1,6 @@
 package org.candour.deploy.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +33,8 @@ class CorrectionsIT extends BrowserTest {
 
   /** Returns the correction link of the entry with this title. */
   private static Locator correct(Page page, String title) {
-    return page.locator(".moj-timeline__item:has(h3:has-text('" + title + "')) + .app-policy a")
+    return page.locator(".moj-timeline__item:has(h3:has-text('" + title + "')) + .app-policy")
+        .locator("a:has-text('Correct this')")
         .first();
   }
 
@@ -173,7 +175,8 @@ class CorrectionsIT extends BrowserTest {
     v.press("Record");
     v.assertShows("Your changes have been recorded");
     page.navigate(aCase + "/steps");
-    v.assertShows("Change the date: Report published");
+    assertThat(page.locator(".app-tasks a[href$='/steps/publication/plan-day']"))
+        .hasText("Change the date: Report published");
     screenshot(page, "case-day-planned");
     page.navigate(aCase + "/history");
     v.assertShows("Date set: Report published");

@@ -102,7 +102,7 @@ class FilesIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     v.assertShows("Zoë’s notes.pdf");
     screenshot(page, "files-to-choose-again");
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Continue")).click();
+    page.locator("section:has-text('Zoë’s notes.pdf') a:has-text('Continue')").click();
     v.assertShows("Choose them again");
     assertEquals(to, page.locator("#to").inputValue());
     assertAccessible(page);

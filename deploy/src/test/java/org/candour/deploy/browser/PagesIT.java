@@ -84,7 +84,8 @@ class PagesIT extends BrowserTest {
     page.locator("a[href*='/duties/']").all().forEach(a -> all.add(a.getAttribute("href")));
     page.navigate(base + "/refer");
     page.locator(".app-rows a").all().forEach(a -> all.add(a.getAttribute("href")));
-    return all;
+    // Links to the policy's rules differ only in their fragment, and are one page.
+    return all.stream().map(url -> url.replaceFirst("#.*", "")).distinct().toList();
   }
 
   @Test
@@ -164,7 +165,8 @@ class PagesIT extends BrowserTest {
   void say_the_policy_in_plain_words_without_scripts_and_on_a_small_screen() {
     Page page = pageWithoutJavaScript();
     enter(page, 0);
-    page.locator("nav a:has-text('Policy')").first().click();
+    page.locator("nav a:has-text('Settings')").first().click();
+    page.locator("main a[href$='/policy']").click();
     page.waitForURL("**/policy");
     page.locator(".app-policy-contents a").first().click();
     screenshot(page, "policy");

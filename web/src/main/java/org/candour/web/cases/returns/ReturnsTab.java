@@ -36,15 +36,16 @@ public class ReturnsTab {
   Response confirm(
       TenantUser user, String reference, Function<CaseView, RequestConfirmation> confirmation) {
     CaseReturns returns = open(user, reference);
-    return FormFlow.of(
-            form ->
-                page(
-                    returns,
-                    Optional.of(confirmation.apply(returns.view())),
-                    Optional.empty(),
-                    1,
-                    ""))
-        .show();
+    return FormFlow.endingDraft(
+        FormFlow.of(
+                form ->
+                    page(
+                        returns,
+                        Optional.of(confirmation.apply(returns.view())),
+                        Optional.empty(),
+                        1,
+                        ""))
+            .show());
   }
 
   CaseReturns open(TenantUser user, String reference) {

@@ -28,6 +28,9 @@ public final class FormFlow {
    */
   public static final String KEEPS_DRAFT = "Candour-Keeps-Draft";
 
+  /** Marks a page with no banner as a success. It too is removed before the response is sent. */
+  public static final String ENDS_DRAFT = "Candour-Ends-Draft";
+
   private static final int OK = 200;
   private static final int CONFLICT = 409;
   private static final int REFUSED = 422;
@@ -137,6 +140,11 @@ public final class FormFlow {
   /** Keeps the draft after a success, for a button that records only part of its form. */
   public static Response keepingDraft(Response response) {
     return Response.fromResponse(response).header(KEEPS_DRAFT, "yes").build();
+  }
+
+  /** Deletes the draft, for a success that answers with a confirmation of its own. */
+  public static Response endingDraft(Response response) {
+    return Response.fromResponse(response).header(ENDS_DRAFT, "yes").build();
   }
 
   public Response show() {

@@ -49,6 +49,7 @@ public class DraftFilter implements ContainerResponseFilter {
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     boolean keeps = response.getHeaders().remove(FormFlow.KEEPS_DRAFT) != null;
+    boolean ends = response.getHeaders().remove(FormFlow.ENDS_DRAFT) != null;
     if (!http.getMethod().equals(HttpMethod.POST)
         || http.getUserPrincipal() == null
         || !http.getRequestURI().startsWith("/p/")) {
@@ -63,7 +64,7 @@ public class DraftFilter implements ContainerResponseFilter {
     }
     PersonId account = new PersonId(http.getUserPrincipal().getName());
     try {
-      if (isAccepted(response) && !keeps) {
+      if (ends || (isAccepted(response) && !keeps)) {
         drafts.complete(account, token.get());
       } else if (NOT_ACCEPTED_STATUSES.contains(response.getStatus())) {
         drafts.save(account, form.orElseThrow());
