@@ -432,6 +432,48 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Paper" }
         "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/links:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listCaseLinks
+      tags: [cases]
+      summary: List the cases that are linked to a case
+      description: >
+        A link is listed only for a client that reads both cases in full, and only until either is erased.
+      responses:
+        "200":
+          description: The links, oldest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseLinks" }
+    post:
+      operationId: changeCaseLink
+      tags: [cases]
+      summary: Link or unlink a related case
+      description: >
+        For the business unit. The change is an entry in both cases. A link gives nobody access.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/CaseLinkChange" }
+            example: { do: link, reference: KE-2026-0002, reason: same-family }
+      responses:
+        "200":
+          description: The updated links.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseLinks" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1532,6 +1574,8 @@ components:
         - $ref: "#/components/schemas/AddRelative"
         - $ref: "#/components/schemas/ChangeFamilyMember"
         - $ref: "#/components/schemas/RemoveRelative"
+        - $ref: "#/components/schemas/RecordSubject"
+        - $ref: "#/components/schemas/WithdrawSubject"
         - $ref: "#/components/schemas/NoteScrutiny"
         - $ref: "#/components/schemas/AnswerChallenge"
         - $ref: "#/components/schemas/Agree"
@@ -1574,6 +1618,8 @@ components:
           add-relative: "#/components/schemas/AddRelative"
           change-family-member: "#/components/schemas/ChangeFamilyMember"
           remove-relative: "#/components/schemas/RemoveRelative"
+          record-subject: "#/components/schemas/RecordSubject"
+          withdraw-subject: "#/components/schemas/WithdrawSubject"
           note-scrutiny: "#/components/schemas/NoteScrutiny"
           answer-challenge: "#/components/schemas/AnswerChallenge"
           agree: "#/components/schemas/Agree"
@@ -2051,6 +2097,28 @@ components:
           properties:
             do: { type: string, enum: [remove-relative] }
             member: { type: string, maxLength: 200 }
+    RecordSubject:
+      description: |
+        Makes a relative a further subject of the review, or changes the given facts of one. Business unit only.
+        A fact about the incident is the first subject's until it is given. Any other is unknown until it is given.
+        Their name, date of birth, address and sex are family details.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [record-subject] }
+            member: { type: string, maxLength: 200, description: "A relative's id." }
+            facts: { $ref: "#/components/schemas/AnswerMap" }
+    WithdrawSubject:
+      description: Corrects the record, so that a relative is no longer a subject. They stay in the family. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [withdraw-subject] }
+            member: { type: string, maxLength: 200 }
     FamilyDetails:
       type: object
       description: |
@@ -2079,8 +2147,19 @@ components:
       additionalProperties: false
       properties:
         details: { $ref: "#/components/schemas/FamilyDetails" }
+        alsoSubject: { type: boolean, description: Whether they are a further subject of the review. }
+        facts: { $ref: "#/components/schemas/AnswerMap" }
     Family:
       x-record: org.candour.api.cases.family.FamilyResponse
+      properties:
+        subjects: { description: "Every subject, the first one first. Other responses describe only the first." }
+    ReviewSubject:
+      x-record: org.candour.api.cases.SubjectResponse
+      properties:
+        member: { description: The person's id within the case. }
+        harm: { description: "Death or serious harm, with its date, as text." }
+        tests: { description: The criteria of the case's reviews as they stand for this person. }
+        duties: { description: "The ids of the outstanding steps that are about this person, if there are several subjects." }
     FamilyMember:
       x-record: org.candour.api.cases.family.FamilyResponse$Member
       properties:
@@ -2446,7 +2525,7 @@ components:
         day: { description: "The step's planned date, or else its due date." }
     ProgressTask:
       x-record: org.candour.api.cases.ProgressResponse$NextTaskResponse
-      description: "The most urgent step that can be done now, regardless of its owner."
+      description: "The task that Home and the case page name: the caller's most urgent, or else the one that the review is waiting for. `step` is the id of its step or, for work on a document, of that document or section."
     Closed:
       x-record: org.candour.api.cases.ReviewResponse$ClosedResponse
       description: "The step that ended a review, and its outcome. It may be the last step; if a step is open again, the review continues."
@@ -2462,6 +2541,7 @@ components:
       properties:
         taskName: { description: The name to show while the step is to be done. }
         doneName: { description: The name to show once it is completed. }
+        guidance: { description: What the policy says about how to do the step. }
         kind: { type: string, enum: [obligation, decision, endorsement] }
         noLongerNeeded:
           description: "Whether a decision overtook the step. Its state is then `not-asked`, but it can still be recorded."
@@ -2564,6 +2644,34 @@ components:
         earlier: { description: "Earlier versions, newest first." }
     DeclarationNames:
       x-record: org.candour.api.cases.DeclarationResponse
+    CaseLinks:
+      x-record: org.candour.api.cases.links.CaseLinksResponse
+    CaseLink:
+      x-record: org.candour.api.cases.links.CaseLinksResponse$LinkResponse
+    CaseLinkChange:
+      oneOf:
+        - $ref: "#/components/schemas/LinkCase"
+        - $ref: "#/components/schemas/UnlinkCase"
+      discriminator:
+        propertyName: do
+        mapping:
+          link: "#/components/schemas/LinkCase"
+          unlink: "#/components/schemas/UnlinkCase"
+    LinkCase:
+      type: object
+      required: [do, reference, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [link] }
+        reference: { type: string, maxLength: 200, description: The other case. }
+        reason: { type: string, enum: [same-family, same-incident, same-setting, other] }
+    UnlinkCase:
+      type: object
+      required: [do, reference]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [unlink] }
+        reference: { type: string, maxLength: 200, description: The other case. }
     SharedNotes:
       x-record: org.candour.api.cases.notes.SharedNotesResponse
     SharedNote:

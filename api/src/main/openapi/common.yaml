@@ -601,6 +601,8 @@ components:
             - return-proposal-answered
             - return-restricted
             - invitee-joined
+            - case-linked
+            - case-unlinked
             - notice-sent
             - recommended
             - action-agreed
@@ -636,6 +638,8 @@ components:
             - promise-closed
             - family-member-changed
             - relative-removed
+            - subject-recorded
+            - subject-withdrawn
             - scrutiny-noted
             - scrutiny-sample-taken
             - blind-audit-began

@@ -40,6 +40,13 @@ final class CanarySteps {
     recordFamily();
   }
 
+  void addSubject() {
+    subject.onCase(
+        UNIT, "{'do': 'add-relative', 'details': {'name': '$FURTHER_SUBJECT', 'status': 'died'}}");
+    subject.onCase(
+        UNIT, "{'do': 'record-subject', 'member': 'relative-3', 'facts': {'died': true}}");
+  }
+
   private void recordFamily() {
     String add =
         "{'do': 'add-relative', 'details': {'name': '$%s', 'relationship': 'mother', 'household': true}}";
@@ -279,15 +286,30 @@ final class CanarySteps {
 
   /** The meeting decides, with these members voting in favour. */
   void decide(String option, Map<String, String> voters, String overrideReason) {
-    subject.onMeeting(
-        UNIT,
-        "{'do': 'decide-item', 'item': '%s', 'option': '%s', 'answers': %s, 'votes': %s, 'why': '%s'}",
-        subject.id("item"),
+    decide(
         option,
-        subject.answers(subject.id("step"), option, Canary.DECISION_REASONS),
         voters.entrySet().stream()
             .map(voter -> vote(voter.getKey(), voter.getValue(), "aye"))
             .toList(),
+        "",
+        overrideReason);
+  }
+
+  /** The meeting decides with these votes, of which at least one is against. */
+  void decideWithDissent(String option, List<String> votes, String overrideReason) {
+    decide(option, votes, ", 'dissentReasons': '$DISSENT_REASONS'", overrideReason);
+  }
+
+  private void decide(String option, List<String> votes, String dissent, String overrideReason) {
+    subject.onMeeting(
+        UNIT,
+        "{'do': 'decide-item', 'item': '%s', 'option': '%s', 'answers': %s, 'votes': %s, 'why': '%s'"
+            + dissent
+            + "}",
+        subject.id("item"),
+        option,
+        subject.answers(subject.id("step"), option, Canary.DECISION_REASONS),
+        votes,
         overrideReason);
     String place = subject.entryWith(Canary.DECISION_REASONS).path("place").asText();
     subject.remember("decision entry", place);
@@ -485,13 +507,19 @@ final class CanarySteps {
     }
   }
 
-  /** Writes a section of the review's report, which the chair then returns for changes. */
+  /**
+   * Writes the required sections of the review's report, which the chair then returns for changes.
+   */
   void returnReport() {
     String entries = subject.caseUrl() + "/reviews/review-1/report/entries";
-    subject.post(
-        UNIT,
-        entries,
-        "{'do': 'save-section', 'section': 'national-review', 'text': '$REPORT_TEXT'}");
+    for (String section :
+        List.of("what-happened", "immediate-safety", "learning", "national-review")) {
+      subject.post(
+          UNIT,
+          entries,
+          "{'do': 'save-section', 'section': '%s', 'text': '$REPORT_TEXT'}",
+          section);
+    }
     subject.post(UNIT, entries, "{'do': 'submit-report', 'chair': '@DECIDER'}");
     JsonNode submitted =
         subject.post(

@@ -123,7 +123,7 @@ public record NationalDeadline(
             .anyMatch(DeadlineAnchor.FactDate.class::isInstance);
   }
 
-  /** Gives both dates, and how the national one is counted. */
+  /** Gives both dates, how the national one is counted, and what to do. */
   public String message() {
     return "The national Panel may expect the report by "
         + LondonTime.format(due)
@@ -135,6 +135,6 @@ public record NationalDeadline(
         + LondonTime.format(start)
         + ". Your policy’s due date is "
         + LondonTime.format(localDue)
-        + ".";
+        + ". The business unit should set the return date and book the meeting in time for the earlier date, or ask the Panel now to agree the later one. Tasks and reminders follow your policy’s date.";
   }
 }

@@ -31,20 +31,28 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   /** Returns every task in order of rank, including those that are queued or still ahead. */
   public List<Task> all() {
     List<PendingTask> pending = PendingTask.in(assessment);
-    List<Task> documents = new DocumentTasks(caseFile, assessment).all();
+    Leavers leavers = new Leavers(caseFile.appointments(), assessment.about());
+    List<Task> documents =
+        new DocumentTasks(caseFile, assessment)
+            .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
     Map<String, Task> byCode = new LinkedHashMap<>();
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {
       ReviewProgress progress = ReviewProgress.of(review, assessment.about());
+      StepTasks stepTasks = new StepTasks(caseFile, assessment, review, pending);
       List<Task> steps =
-          new StepTasks(caseFile, assessment, review, pending)
-              .all().stream()
-                  .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
-                  .toList();
+          stepTasks.all().stream()
+              .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
+              .flatMap(task -> leavers.reassign(task).stream())
+              .toList();
       new TaskQueue(review, progress, unitPosts(review))
           .arrange(steps)
           .forEach(task -> byCode.putIfAbsent(task.code(), task));
+      if (!review.type().isOfCase()
+          && byCode.values().stream().noneMatch(task -> task.review().equals(review.review()))) {
+        stepTasks.missingDetails().ifPresent(task -> byCode.put(task.code(), task));
+      }
     }
     List<Task> ranked = new ArrayList<>();
     for (Task task : byCode.values()) {

@@ -6,6 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -17,6 +22,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
@@ -26,8 +32,8 @@ import org.candour.engine.reports.ReportTask;
 record StepTasks(
     CaseFile caseFile, Assessment assessment, ReviewStatus review, List<PendingTask> pending) {
 
-  /** How long before its due date an action's impact can usefully be checked. */
-  private static final int IMPACT_CHECK_DAYS = 14;
+  /** How long before its due date an impact check, or the repeat of a duty, is worth doing. */
+  private static final int NOTICE_DAYS = 14;
 
   /** Returns the tasks in the order of their steps. */
   List<Task> all() {
@@ -46,6 +52,30 @@ record StepTasks(
     return tasks;
   }
 
+  /** Returns the task that frees a review in which a step waits for a fact that is not known. */
+  Optional<Task> missingDetails() {
+    return review.steps().stream()
+        .filter(
+            status ->
+                status.state() == StepStatus.State.WAITS
+                    && status.step().guard().onlyWhen().filter(this::needsFact).isPresent())
+        .findFirst()
+        .map(
+            status ->
+                new TaskFactory(review, status)
+                    .task(
+                        Task.Kind.CONFIRM_DETAILS,
+                        TaskOwner.BUSINESS_UNIT,
+                        "Confirm whether this applies: " + status.step().name()));
+  }
+
+  private boolean needsFact(Criterion condition) {
+    Facts facts = assessment.facts();
+    return condition.evaluate(facts).answer() == Answer.NOT_KNOWN
+        && !condition.readsErased(facts)
+        && condition.factIds().anyMatch(id -> facts.of(id).open() instanceof Value.NotKnown);
+  }
+
   private List<Task> of(StepStatus status) {
     List<PendingTask> owed =
         pending.stream()
@@ -54,7 +84,7 @@ record StepTasks(
                     task.review().equals(review.review()) && task.step().equals(status.step().id()))
             .toList();
     if (status.step().owner() instanceof Owner.ByAgency) {
-      return new AgencyTasks(caseFile, review, status).all(owed);
+      return new AgencyTasks(caseFile, assessment, review, status).all(owed);
     }
     TaskFactory factory = new TaskFactory(review, status);
     Optional<ReportTemplate> report =
@@ -73,7 +103,29 @@ record StepTasks(
             .findFirst()
             .map(task -> TaskOwner.of(task.owner()))
             .orElse(TaskOwner.BUSINESS_UNIT);
+    if (awaitsFamilyList(status.step(), owner)) {
+      return List.of(
+          factory.task(
+              Task.Kind.DO,
+              TaskOwner.BUSINESS_UNIT,
+              "List the family for " + owner.name() + " to contact"));
+    }
     return List.of(factory.task(kind(status, owner), owner, name(status)).notBefore(from(status)));
+  }
+
+  /**
+   * Only the business unit can add a relative, so another owner has nobody to contact until then.
+   */
+  private boolean awaitsFamilyList(Step step, TaskOwner owner) {
+    return step.items().isFor(StepItems.ForEach.FAMILY_MEMBER)
+        && !owner.isBusinessUnit()
+        && !(step.owner() instanceof Owner.HolderOf holder
+            && caseFile
+                .frameworks()
+                .version(review.version())
+                .filter(version -> version.businessUnitPosts().contains(holder.post()))
+                .isPresent())
+        && Contacts.of(caseFile.journal()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
   }
 
   private boolean isFirstToSend(StepStatus status, ReportTemplate report) {
@@ -99,10 +151,12 @@ record StepTasks(
   }
 
   private Optional<Instant> from(StepStatus status) {
-    Optional<Instant> due = TaskFactory.due(status.due()).map(Task.Due::before);
     if (status.step().items().isFor(StepItems.ForEach.COMPLETED_ACTION)) {
-      return due.map(
-          before -> LondonTime.startOf(LondonTime.lastDay(before).minusDays(IMPACT_CHECK_DAYS)));
+      return TaskFactory.due(status.due()).map(Task.Due::before).map(StepTasks::noticeOf);
+    }
+    Optional<Instant> repeat = nextRepeat(status);
+    if (repeat.isPresent()) {
+      return repeat.map(StepTasks::noticeOf);
     }
     Stream<Instant> windows =
         status.due().stream()
@@ -114,6 +168,37 @@ record StepTasks(
             .flatMap(step -> TaskFactory.due(step.due()))
             .map(Task.Due::before);
     return Stream.concat(windows, returns.stream()).max(Comparator.naturalOrder());
+  }
+
+  private static Instant noticeOf(Instant dueBefore) {
+    return LondonTime.startOf(LondonTime.lastDay(dueBefore).minusDays(NOTICE_DAYS));
+  }
+
+  /**
+   * Returns a recurring duty's first deadline since it was last done, if ever, even if that was
+   * missed.
+   */
+  private Optional<Instant> nextRepeat(StepStatus status) {
+    if (status.step().recurrence().isEmpty()) {
+      return Optional.empty();
+    }
+    return caseFile
+        .journal()
+        .activeEntries(ProgressEvent.StepDone.class)
+        .filter(
+            known ->
+                known.event() instanceof ProgressEvent.StepDone done
+                    && done.review().equals(review.review())
+                    && done.step().equals(status.step().id()))
+        .map(known -> known.happened().start())
+        .max(Comparator.naturalOrder())
+        .or(() -> Optional.of(Instant.MIN))
+        .flatMap(
+            last ->
+                status.due().stream()
+                    .flatMap(due -> due.dueBefore().stream())
+                    .filter(last::isBefore)
+                    .min(Comparator.naturalOrder()));
   }
 
   /**

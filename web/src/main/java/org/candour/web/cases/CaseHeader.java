@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.OpenedByMistake;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     it was not
  * @param setAside the URL where the business unit closes it as opened by mistake; empty if
  *     unavailable
+ * @param guidance the policy's guidance for the work on this page
  */
 public record CaseHeader(
     String reference,
@@ -36,7 +39,8 @@ public record CaseHeader(
     CaseNavigation navigation,
     Mistake mistake,
     String erased,
-    String setAside) {
+    String setAside,
+    List<String> guidance) {
 
   /**
    * The notice that a case was opened by mistake.
@@ -104,7 +108,8 @@ public record CaseHeader(
         CaseNavigation.of(view, activeTab),
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
-        view.canSetAsideNow() ? base + "/set-aside" : "");
+        view.canSetAsideNow() ? base + "/set-aside" : "",
+        StepGuidance.onTab(view, activeTab));
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
@@ -115,7 +120,8 @@ public record CaseHeader(
     String href = base.substring(0, base.lastIndexOf('/')) + Urls.of(mistake.instead());
     Mistake linked =
         new Mistake(mistake.message(), mistake.why(), mistake.instead(), href, mistake.withdraw());
-    return new CaseHeader(reference, title, identity, base, navigation, linked, erased, setAside);
+    return new CaseHeader(
+        reference, title, identity, base, navigation, linked, erased, setAside, guidance);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */
@@ -179,5 +185,14 @@ public record CaseHeader(
 
   private static Link list(Caller caller) {
     return Link.to("Cases", Urls.of("p", caller.user().partnership().value(), "cases"));
+  }
+
+  /** Returns the URL of the report on a period that a matter produces; empty if it has none. */
+  public static String periodReportUrl(Caller caller, MatterView matter) {
+    return PeriodReportTemplate.of(matter.type()).isPresent()
+        ? Urls.of("p", caller.user().partnership().value(), "reports")
+            + "?reference="
+            + Urls.encode(matter.reference())
+        : "";
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.work.worklist;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +62,14 @@ sealed interface DatedWork {
     }
   }
 
-  /** The caller's tasks in cases, with their recurring duties outside any case. */
+  /**
+   * The caller's tasks in cases, with their recurring duties outside any case that are nearly due.
+   */
   record Own(RequestContext request, AccessScope scope, List<DueRow> recurring)
       implements DatedWork {
+
+    /** How long before it is due a recurring duty becomes a task. */
+    private static final Duration NOTICE = Duration.ofDays(28);
 
     static Own of(RequestContext request, AccessScope scope) {
       List<String> journals =
@@ -81,6 +87,7 @@ sealed interface DatedWork {
               .filter(
                   row ->
                       scope.responsibleParty().contains(TaskOwner.codeFor(row.responsibleParty())))
+              .filter(row -> row.dueAt().isBefore(request.now().plus(NOTICE)))
               .toList());
     }
 

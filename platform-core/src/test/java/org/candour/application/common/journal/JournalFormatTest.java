@@ -75,6 +75,7 @@ import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.CalendarEvent.DaysAnswered;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -326,6 +327,8 @@ class JournalFormatTest {
         new FamilyEvent.RelativeAdded("relative-1", ANSWERS),
         new FamilyEvent.FamilyMemberChanged("relative-1", ANSWERS),
         new FamilyEvent.RelativeRemoved("relative-1"),
+        new FamilyEvent.SubjectRecorded("relative-1", ANSWERS),
+        new FamilyEvent.SubjectWithdrawn("relative-1"),
         new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", SITTING),
         new Agreed(
             "review-1", "decide", Agreed.Act.EXTEND, "NS-H-1", Optional.of(NOW.day()), ANSWERS),
@@ -424,6 +427,8 @@ class JournalFormatTest {
         new ReturnEvent.ReturnRestricted(
             "review-1", "returns", "police", Set.of("fact"), Set.of(4L)),
         new AccessEvent.InviteeJoined("police", new PersonId("invited 1"), MO),
+        new CaseLinkEvent.CaseLinked("NO-2026-0002", CaseLinkEvent.Relation.SAME_FAMILY),
+        new CaseLinkEvent.CaseUnlinked("NO-2026-0002"),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
         new InvitationEvent.PersonInvited(new PersonId("invited 1")),

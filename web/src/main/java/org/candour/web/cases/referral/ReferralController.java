@@ -25,6 +25,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.links.CaseLinkControls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
@@ -82,6 +83,7 @@ public class ReferralController extends AbstractController {
                 caseService.refer(
                     user(),
                     form.command(),
+                    CaseLinkControls.inReferral(formData),
                     ReferralDeduplicator.withContentKey(options, formData, type, sentAt)),
             created ->
                 ReferralForm.confirmation(
@@ -97,7 +99,13 @@ public class ReferralController extends AbstractController {
             .withBreadcrumbs(Link.to("Refer a case", url(caller)));
     LocalDate today = LondonTime.dayOf(clock.instant());
     return form.flow(layout, url(caller), () -> warnings(form))
-        .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()));
+        .check(CaseLinkControls::errorsInReferral)
+        .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()))
+        .check(
+            data ->
+                form.subjects()
+                    .map(subjects -> subjects.errors(clock.instant()))
+                    .orElse(List.of()));
   }
 
   private ReferralCheckPage.Warnings warnings(ReferralForm form) {
@@ -115,14 +123,20 @@ public class ReferralController extends AbstractController {
       Caller caller, ReferralForm form) {
     List<Map<String, Value>> relatives =
         form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
-    return listService.referredBefore(caller.user(), form.allFacts(), relatives).stream()
+    return listService
+        .referredBefore(
+            caller.user(),
+            form.subjects().map(ReferralSubjectsForm::facts).orElseGet(form::allFacts),
+            relatives)
+        .stream()
         .map(
             row ->
                 new ReferralCheckPage.EarlierReferral(
                     row.reference(),
                     CaseHeader.url(caller, row.reference()),
                     LondonTime.format(row.received().day()),
-                    row.found().equals(Optional.of(ListRows.Found.byRelative()))))
+                    row.found().equals(Optional.of(ListRows.Found.byRelative())),
+                    CaseLinkControls.reasons(caller)))
         .toList();
   }
 

@@ -3,9 +3,12 @@ package org.candour.web.reviews.reporttab;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.matters.MatterView;
 import org.candour.application.reviews.commission.CommissionView;
+import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.publication.PublicationView;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.reviews.commission.ReviewerPanel;
@@ -14,9 +17,14 @@ import org.candour.web.reviews.documents.DocumentUrls;
 import org.candour.web.reviews.publication.ReleaseLine;
 import org.candour.web.reviews.reports.ReportSummary;
 
-/** View model of a case's Report tab: every report, with its reviewer, costs and publication. */
+/**
+ * View model of a case's Report tab: every report, with its reviewer, costs and publication.
+ *
+ * @param periodReport the URL of a matter's annual or highlight report; empty if it has none
+ */
 public record ReportTabPage(
     CaseHeader head,
+    String periodReport,
     List<Review> reviews,
     ReviewerPanel reviewer,
     List<ReleaseLine> releases,
@@ -34,6 +42,9 @@ public record ReportTabPage(
     CaseView view = documents.caseView();
     return new ReportTabPage(
         CaseHeader.of(view, "/report"),
+        MatterView.of(view)
+            .map(matter -> CaseHeader.periodReportUrl(view.caller(), matter))
+            .orElse(""),
         view.assessment().reviews().stream()
             .map(review -> review(documents, review))
             .filter(review -> !review.reports().isEmpty() || !review.documents().isEmpty())
@@ -49,7 +60,16 @@ public record ReportTabPage(
         review.type().name(),
         ReportSummary.of(view, review).stream().toList(),
         documents.of(review.review()).stream()
+            .filter(document -> !isStillDrafted(document, review))
             .map(document -> DocumentCard.of(view, document))
             .toList());
+  }
+
+  /** A report on a period becomes a document only when it is sent for approval. */
+  private static boolean isStillDrafted(DocumentView document, ReviewStatus review) {
+    return document.versions().isEmpty()
+        && PeriodReportTemplate.of(review.type())
+            .filter(template -> template.document().equals(document.document().id()))
+            .isPresent();
   }
 }
