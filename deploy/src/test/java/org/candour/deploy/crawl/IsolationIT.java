@@ -108,19 +108,20 @@ class IsolationIT {
             union(miltonKeynes, dudley),
             signIn("the scrutineer", "kent", "imran-qureshi"),
             signIn("a nurse", "kent", "rachel-tan"));
-    CrawlUser[] inMk = {
-      signIn("the scrutineer", "mk-together", "imran-qureshi"),
-      signIn("who answers for an agency", "mk-together", "tom-ferris")
-    };
+    CrawlUser contact = signIn("who answers for an agency", "mk-together", "tom-ferris");
+    CrawlUser[] inMk = {signIn("the scrutineer", "mk-together", "imran-qureshi"), contact};
     Tenant spareMk =
-        tenant(DEPTH == Depth.ONCE ? miltonKeynes : made("mk-together"), dudley.marks(), inMk);
+        tenant(
+            DEPTH == Depth.ONCE ? miltonKeynes : made("mk-together").withProposalBy(contact),
+            dudley.marks(),
+            inMk);
     inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
     if (DEPTH != Depth.ONCE) {
       Tenant spareDudley = tenant(made("dudley"), miltonKeynes.marks());
       inMiltonKeynes =
           fill(
               tenant(miltonKeynes, dudley.marks(), operator()),
-              tenant(made("mk-together"), dudley.marks(), inMk),
+              tenant(made("mk-together").withProposalBy(contact), dudley.marks(), inMk),
               spareDudley,
               spareKent);
     }

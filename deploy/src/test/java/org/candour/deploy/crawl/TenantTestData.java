@@ -167,6 +167,20 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     return new TenantTestData(unit, partnership, values.with("kept", id), all);
   }
 
+  /** Returns these records after the contact of the agency that owes a return proposes another. */
+  TenantTestData withProposalBy(CrawlUser contact) {
+    String aCase = "/api/partnerships/" + partnership + "/cases/" + values.of("", "reference");
+    post(
+        contact,
+        "%s/reviews/review-1/steps/%s/returns/%s/changes"
+            .formatted(aCase, values.of("/return", "step"), values.of("/return", "agency")),
+        "{'do': 'propose-colleague', 'contact': {'name': 'Sam Reed', 'address': 'sam@example.org'}}");
+    JsonNode proposal = last(get(unit, aCase + "/journal").path("entries"), "colleague-proposed");
+    Map<String, String> all = new HashMap<>(values.byName());
+    all.put("{agency}/proposals:place", proposal.path("place").asText());
+    return new TenantTestData(unit, partnership, new CrawlValues(all), marks).withCurrentEtags();
+  }
+
   private static int newest(SetupScript story) {
     return BundledFrameworks.newestVersion(new PartnershipId(story.partnership()));
   }
