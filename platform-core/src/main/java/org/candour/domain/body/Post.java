@@ -25,6 +25,8 @@ public record Post(
   /** Tag of scrutineer posts. */
   private static final String SCRUTINEER = "scrutineer";
 
+  private static final String INDEPENDENT_CHAIR = "independent-chair";
+
   public Post {
     tags = Set.copyOf(tags);
   }
@@ -37,6 +39,10 @@ public record Post(
   /** Returns whether the post belongs to the business unit, which runs the partnership. */
   public boolean inBusinessUnit() {
     return tags.contains(BUSINESS_UNIT);
+  }
+
+  public boolean independentChair() {
+    return tags.contains(INDEPENDENT_CHAIR);
   }
 
   public boolean scrutineer() {

@@ -112,6 +112,9 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     if (task.owner().isBusinessUnit()) {
       return authority.isBusinessUnit(person);
     }
+    if (task.owner().agency().isPresent() && authority.isIndependentChair(person)) {
+      return false;
+    }
     if (task.kind().isForAgency()) {
       return !authority.isBusinessUnit(person)
           && task.owner()

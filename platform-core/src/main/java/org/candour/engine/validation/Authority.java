@@ -75,6 +75,13 @@ public record Authority(Optional<Framework> framework, Appointments appointments
     return !isScrutineer(person) && appointments.agenciesOf(person, day).contains(agency);
   }
 
+  /** Whether the person chairs the partnership independently of the agency that hosts them. */
+  public boolean isIndependentChair(PersonId person) {
+    return framework.stream()
+        .flatMap(version -> version.posts().values().stream())
+        .anyMatch(post -> post.independentChair() && postsOf(person).contains(post.id()));
+  }
+
   /** Returns whether the person is a scrutineer. */
   public boolean isScrutineer(PersonId person) {
     return postsOf(person).stream().anyMatch(scrutineerPosts()::contains);

@@ -38,13 +38,14 @@ class CaseTasksTest {
       changes: First version.
       documents: { Handbook: Northshire Handbook }
       calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
-      tags: { business-unit: the business unit, partner: the partners }
+      tags: { business-unit: the business unit, independent-chair: the chair, partner: the partners }
       agencies:
         council: { name: Northshire Council, is: partner }
         force: { name: Northshire Constabulary, is: partner }
       posts:
         manager: { name: Manager, agency: council, is: business-unit }
         director: { name: Director, agency: council }
+        chair: { name: Independent Chair, agency: council, is: independent-chair }
       bodies:
         panel:
           name: Panel
@@ -157,7 +158,7 @@ class CaseTasksTest {
     FrameworkReadResult result =
         new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
     assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
-    return CaseDriver.of(result.framework().orElseThrow()).post("manager", "director");
+    return CaseDriver.of(result.framework().orElseThrow()).post("manager", "director", "chair");
   }
 
   private List<Task> tasks(String person) {
@@ -335,6 +336,14 @@ class CaseTasksTest {
         .filteredOn(task -> task.kind() == Task.Kind.CHASE && task.step().equals("returns"))
         .singleElement()
         .matches(task -> task.dueBefore().isEmpty());
+  }
+
+  @Test
+  void an_independent_chair_does_not_owe_the_return_of_the_agency_that_hosts_them() {
+    request();
+
+    assertThat(names("director")).contains("Send your return");
+    assertThat(names("chair")).isEmpty();
   }
 
   @Test

@@ -35,6 +35,7 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.TaskOwner;
+import org.candour.engine.validation.Authority;
 
 /**
  * Builds the list pages from projections, with one SQL statement per list regardless of the number
@@ -185,6 +186,10 @@ public record WorkListQueries(RequestContext request) {
   public AccessScope owingScope() {
     Set<String> codes = callerOwnerCodes();
     codes.removeIf(code -> !TaskOwner.codeFor(code).equals(code));
+    if (Authority.at(request.now(), request.data().history(), request.data().appointments())
+        .isIndependentChair(request.person())) {
+      request.caller().agencies().forEach(agency -> codes.remove("agency:" + agency));
+    }
     codes.add(TaskOwner.codeOf(request.person()));
     return new SearchCandidates(request).scope().owing(codes);
   }
