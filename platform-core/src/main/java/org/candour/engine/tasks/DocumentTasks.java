@@ -49,7 +49,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                                     task,
                                     REPORT,
                                     Task.Kind.SIGN_OFF_REPORT,
-                                    TaskOwner.of(person, "the chair"),
+                                    TaskOwner.of(person, "the signer"),
                                     ReportEvent.class)
                                 : of(
                                     task,

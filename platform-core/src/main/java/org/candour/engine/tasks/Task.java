@@ -165,6 +165,9 @@ public record Task(
 
   /** Says whom the review is waiting for, given how many owe this work. */
   public String waitingFor(long owners) {
+    if (kind == Kind.SIGN_OFF_REPORT) {
+      return "Waiting for the report to be signed off";
+    }
     String several = owners + (kind.isForAgency() ? " agencies" : " people");
     return "Waiting for " + (owners > 1 ? several : owner.name());
   }
