@@ -63,16 +63,17 @@ record QuestionDescriber(
                       .addStatement(
                           question.rule().orElse(otherwise),
                           TOPIC,
-                          notAsked(replacement),
+                          notAsked(replacement)
+                              + (question.rule().isPresent() ? ":" : " (optional):"),
                           List.of(describeQuestion(question))));
     }
   }
 
   private static String notAsked(Replacement replacement) {
     return switch (replacement) {
-      case RECORD -> "Not asked, because the case record answers it:";
-      case REPORT -> "Answered in the report, before it is signed off:";
-      case GUIDANCE -> "Not asked, because guidance is shown instead:";
+      case RECORD -> "Not asked, because the case record answers it";
+      case REPORT -> "Answered in the report, before it is signed off";
+      case GUIDANCE -> "Not asked, because guidance is shown instead";
     };
   }
 

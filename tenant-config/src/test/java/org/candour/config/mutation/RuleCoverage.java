@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.candour.config.example.Example;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.example.ExampleRunner;
@@ -120,6 +121,11 @@ public final class RuleCoverage {
             mutation.path().contains("reminders")
                 || mutation.path().contains("retention")
                 || mutation.path().startsWith("learning"));
+    // Nobody is asked what has been replaced, so most changes to it have no effect.
+    List<String> replaced = replacedPaths(document, "").toList();
+    mutations.removeIf(
+        mutation ->
+            replaced.stream().anyMatch(path -> (mutation.path() + ".").startsWith(path + ".")));
     Collections.shuffle(mutations, new Random(seed));
     List<Mutation> otherMutations = mutations.stream().limit(sample).toList();
     List<Optional<String>> outcomes =
@@ -128,6 +134,21 @@ public final class RuleCoverage {
         outcomes.stream().flatMap(Optional::stream).filter(w -> !w.isEmpty()).sorted().toList();
     int tried = (int) outcomes.stream().filter(Optional::isPresent).count();
     return new MutationReport(tried, outcomes.size() - tried, unnoticed);
+  }
+
+  private static Stream<String> replacedPaths(YamlNode node, String path) {
+    if (!(node instanceof YamlNode.Keys keys)) {
+      return Stream.empty();
+    }
+    if (keys.at("replaced by").isPresent()) {
+      return Stream.of(path);
+    }
+    return keys.entries().entrySet().stream()
+        .flatMap(
+            entry ->
+                replacedPaths(
+                    entry.getValue().value(),
+                    path.isEmpty() ? entry.getKey() : path + "." + entry.getKey()));
   }
 
   /**
