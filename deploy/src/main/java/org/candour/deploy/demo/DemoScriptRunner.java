@@ -115,7 +115,9 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     } else if (line.has("duty")) {
       DutyCommand.DoDuty done =
           new DutyCommand.DoDuty(take(line, "duty"), Optional.of(take(line, "note")));
-      requireSuccess(casework.duties().recordDone(user, done, CommandOptions.now()));
+      // A duty is recorded once a day, so the key lets the script be run again.
+      CommandOptions once = CommandOptions.now().withKey(Optional.of("demo-" + done.duty()));
+      requireSuccess(casework.duties().recordDone(user, done, once));
     } else if (line.has("call")) {
       call(user, line);
     } else if (line.has("agenda")) {

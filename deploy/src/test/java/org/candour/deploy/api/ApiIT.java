@@ -356,7 +356,7 @@ class ApiIT {
   private static boolean owesAudit(TestApiClient client) {
     int pages = 1;
     for (int page = 1; page <= pages; page++) {
-      JsonNode work = client.get(MK + "/work?mine=true&page=" + page, "Work").body();
+      JsonNode work = client.get(MK + "/work?page=" + page, "Work").body();
       pages = work.path("pages").asInt();
       if (work.path("due").findValuesAsText("duty").contains("rapid-review-audit")) {
         return true;
@@ -425,7 +425,7 @@ class ApiIT {
       JsonNode others =
           tried(
               trialPath,
-              trialPath.contains("/4/")
+              trialPath.contains("/5/")
                   ? "partnership: dudley" + example.formatted("no")
                   : text.replaceFirst("(?m)^partnership: mk-together", "partnership: dudley"));
       assertEquals("partnership", others.at("/defects/0/path").asText(), others::toString);
