@@ -178,6 +178,11 @@ public record ConditionForm(EditablePolicy policy, String at, String how, List<L
 
   @Override
   public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
+    if (!policy.layout().has(PolicyPath.of(at).parent().text())) {
+      return List.of(
+          new PolicyFieldError(
+              HOW, "This part is no longer in the draft, so it cannot be given a condition"));
+    }
     Set<String> offered = new HashSet<>(Set.of(""));
     options().forEach(option -> offered.add(option.value()));
     lines.forEach(line -> offered.add(line.option()));

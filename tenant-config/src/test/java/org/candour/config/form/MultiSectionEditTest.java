@@ -109,6 +109,14 @@ class MultiSectionEditTest {
   }
 
   @Test
+  void aConditionOfAPartThatIsGoneIsRefused() {
+    ConditionForm cases = ConditionForm.of(FENMOOR, "reviews.removed-review.for");
+
+    assertEquals(
+        1, cases.validate(name -> name.equals("line-0") ? List.of("died=yes") : List.of()).size());
+  }
+
+  @Test
   void casesAreLinesOfAFactAndAnAnswer() {
     String at = "reviews.joint-review.steps.accepted.options.review.when";
     ConditionForm cases = ConditionForm.of(FENMOOR, at);
