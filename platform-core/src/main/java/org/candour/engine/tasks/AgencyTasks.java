@@ -106,7 +106,7 @@ record AgencyTasks(
                                 NEW_CONTACT + nameOf(conflict.of(), answers), dayOf(declared))));
   }
 
-  /** Nobody stands in for a named contact, so their agency cannot answer once they have left it. */
+  /** Asks for a new contact when the named one leaves, because the request has no fallback. */
   private Optional<Task> replaceLeaver(List<Task> answers) {
     return answers.stream()
         .filter(this::isAsked)

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.candour.domain.journal.Disagreement;
 
 /**
- * One stage of a disagreement, in words, for whoever settles it and for the report.
+ * Describes one stage of a disagreement, for the settlement form and the report.
  *
  * @param summary when it was recorded, and which group met
  * @param proposed the label of the outcome that was proposed

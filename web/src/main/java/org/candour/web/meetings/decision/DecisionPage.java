@@ -97,7 +97,7 @@ public record DecisionPage(
    * What dissent does to the decision.
    *
    * @param needed whether one dissenter prevents it
-   * @param lacking whether the form as it stands shows such a dissenter
+   * @param lacking whether such a dissenter is selected on the form
    */
   public record Agreement(boolean needed, boolean lacking) {}
 
