@@ -33,7 +33,7 @@ public final class CaseJournalIndex {
   private final Facts asFacts;
   private final TreeMap<Long, Map<String, Value>> factsByEntry = new TreeMap<>();
   private final FrameworkHistory frameworks;
-  private boolean hasFurtherSubjects;
+  private final Map<String, Long> subjectSequences = new HashMap<>();
   private final Map<String, Long> factSequences = new HashMap<>();
   private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
   private Optional<String> reference = Optional.empty();
@@ -50,7 +50,7 @@ public final class CaseJournalIndex {
   }
 
   private Facts withSubjects(Map<String, Value> ofCase, long before) {
-    if (!hasFurtherSubjects) {
+    if (subjectSequences.isEmpty()) {
       return new Facts(ofCase);
     }
     Family family =
@@ -70,9 +70,16 @@ public final class CaseJournalIndex {
     return withSubjects(then, sequence);
   }
 
+  /** Returns the first sequence number at which a person was already a subject. */
+  long subjectSince(String member) {
+    return subjectSequences.getOrDefault(member, 0L) + 1;
+  }
+
   private void read(KnownEntry known) {
     JournalEvent event = known.event();
-    hasFurtherSubjects |= event instanceof FamilyEvent.SubjectRecorded;
+    if (event instanceof FamilyEvent.SubjectRecorded subject) {
+      subjectSequences.putIfAbsent(subject.member(), known.sequence());
+    }
     frameworks
         .version(known.entry().metadata().framework())
         .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));

@@ -1,9 +1,11 @@
 package org.candour.engine.assessment;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -24,6 +26,9 @@ record SubjectDuties(
     BiFunction<Criterion, Facts, Finding> evaluator) {
   /** Returns the subjects for whom a step is outstanding or, if none, for whom it was last done. */
   List<String> about(Step step) {
+    if (isGivenAtReferral(step)) {
+      return aboutLaterDeaths(step);
+    }
     if (!isAboutPeople(step)) {
       return List.of();
     }
@@ -42,12 +47,58 @@ record SubjectDuties(
 
   /** Whether a notice that has been given does not cover everyone whom it now concerns. */
   boolean isOwedAgain(Step step) {
+    if (isGivenAtReferral(step)) {
+      return !diedSince(step, notices(step).get(0)).isEmpty();
+    }
     if (!isAboutPeople(step) || !isNotice(step)) {
       return false;
     }
     List<Long> records = records(step);
     return !records.isEmpty()
         && !since(step, records.get(records.size() - 1), index.facts()).isEmpty();
+  }
+
+  /** Whether the referral says when the notice was given, so that it needs no condition. */
+  private boolean isGivenAtReferral(Step step) {
+    return step instanceof Step.Obligation duty && duty.doneOn().isPresent() && isNotice(step);
+  }
+
+  /** Returns the entries that record such a notice, latest first and ending with the referral. */
+  private List<Long> notices(Step step) {
+    return Stream.concat(records(step).stream(), Stream.of(review.opening().sequence()))
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
+
+  private List<String> aboutLaterDeaths(Step step) {
+    return notices(step).stream()
+        .map(notice -> diedSince(step, notice))
+        .filter(subjects -> !subjects.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** Returns those who have died since a notice, unless their facts give a new date for it. */
+  private List<String> diedSince(Step step, long notice) {
+    String givenOn = ((Step.Obligation) step).doneOn().orElseThrow();
+    List<String> died = new ArrayList<>();
+    index
+        .facts()
+        .bySubject()
+        .forEach(
+            (subject, now) -> {
+              Facts then =
+                  index
+                      .factsAt(Math.max(notice, index.subjectSince(subject)))
+                      .bySubject()
+                      .getOrDefault(subject, now);
+              boolean givenAgain =
+                  now.of(givenOn).moment().isPresent() && !now.of(givenOn).equals(then.of(givenOn));
+              if (Family.saysDied(now) && !Family.saysDied(then) && !givenAgain) {
+                died.add(subject);
+              }
+            });
+    return died;
   }
 
   private boolean isAboutPeople(Step step) {

@@ -91,9 +91,26 @@ public record NationalDeadline(
         .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
         .filter(step -> notifies(step, name -> namesPanel(name) || step.step().rule().national()))
         .sorted(Comparator.comparing(step -> !notifies(step, NationalDeadline::namesPanel)))
-        .flatMap(step -> step.due().stream().filter(due -> countsFromFact(step.step(), due)))
+        .flatMap(
+            step ->
+                step.due().stream()
+                    .filter(due -> countsFromFact(step.step(), due))
+                    .map(
+                        due ->
+                            firstNotice(step, assessment)
+                                .or(() -> origin(due, review.opened().day()))))
         .findFirst()
-        .flatMap(due -> origin(due, review.opened().day()));
+        .flatMap(origin -> origin);
+  }
+
+  /** A notice that is owed again, for a later death, does not restart the count. */
+  private static Optional<Origin> firstNotice(StepStatus status, Assessment assessment) {
+    if (status.subjects().isEmpty() || !(status.step() instanceof Step.Obligation duty)) {
+      return Optional.empty();
+    }
+    return duty.doneOn()
+        .flatMap(fact -> assessment.facts().of(fact).moment())
+        .map(when -> new Origin(when.day(), Start.NOTIFICATION));
   }
 
   private static Optional<Origin> origin(StepDeadline notification, LocalDate referred) {
@@ -121,6 +138,15 @@ public record NationalDeadline(
             .filter(limit -> limit.rule().id().equals(due.rule().id()))
             .flatMap(limit -> limit.shape().anchors().stream())
             .anyMatch(DeadlineAnchor.FactDate.class::isInstance);
+  }
+
+  /** Gives both dates, for someone who is choosing another. */
+  public String reminder() {
+    return "The national Panel may expect the report by "
+        + LondonTime.format(due)
+        + ", before your policy’s date of "
+        + LondonTime.format(localDue)
+        + ".";
   }
 
   /** Gives both dates, how the national one is counted, and what to do. */

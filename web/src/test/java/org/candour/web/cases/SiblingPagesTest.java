@@ -8,8 +8,10 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.LimitedCasePage;
@@ -84,5 +86,24 @@ class SiblingPagesTest {
         .containsSubsequence(
             "Evie Hartwell", "born 10 March 2023", "Oscar Hartwell", "born 3 September 2018")
         .doesNotContain("Death", "Serious harm", "Refuge Row");
+  }
+
+  @Test
+  void ask_for_a_later_death_to_be_notified_although_the_referral_was() {
+    assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
+    kent.with(
+        new FamilyEvent.SubjectRecorded(
+            "relative-1", Map.of("died", YES, "council-aware", day("2026-03-02"))));
+    assertThat(notice().state()).isEqualTo(StepStatus.State.OPEN);
+    assertThat(notice().subjects()).containsExactly("relative-1");
+    assertThat(notice().due().get(0).day().orElseThrow()).isEqualTo("2026-03-09");
+    kent.reported(
+        new ProgressEvent.StepDone(
+            "review-1", "national-notification", Optional.empty(), Optional.empty(), Map.of()));
+    assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
+  }
+
+  private StepStatus notice() {
+    return kent.view().assessment().reviews().get(0).step("national-notification").orElseThrow();
   }
 }

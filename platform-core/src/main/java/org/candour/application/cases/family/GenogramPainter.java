@@ -252,6 +252,9 @@ final class GenogramPainter {
         member.isUnborn() && member.born().isPresent()
             ? "Due " + member.born().get().displayText()
             : family.relationshipOf(member);
+    if (!member.isSubject() && family.isAnySubject(member)) {
+      description += ", also a subject";
+    }
     wrap(description).forEach(text -> captions.add(new Caption(text, false)));
     member
         .diedOn()
