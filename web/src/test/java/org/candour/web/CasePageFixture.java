@@ -268,7 +268,16 @@ public final class CasePageFixture {
 
   /** Also records these events, as the business unit. */
   public CasePageFixture with(JournalEvent... events) {
-    if (!tryAppend(NOW, events)) {
+    return withAt(NOW, events);
+  }
+
+  /** Records these events as soon as the case is referred. */
+  public CasePageFixture onReferral(JournalEvent... events) {
+    return withAt(THEN, events);
+  }
+
+  private CasePageFixture withAt(Instant time, JournalEvent... events) {
+    if (!tryAppend(time, events)) {
       throw new IllegalArgumentException(Arrays.toString(events));
     }
     return this;

@@ -62,7 +62,7 @@ final class AgencyEventValidator {
                 new AgencyRequestValidator(
                         context.authority(),
                         context.framework(),
-                        context.assessment().facts(),
+                        context.assessment(),
                         context.proposal(),
                         result)
                     .validate(agenciesAsked, status));

@@ -1,19 +1,21 @@
 package org.candour.engine.participants;
 
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.ValidationResult;
@@ -24,7 +26,7 @@ import org.candour.engine.validation.ValidationResult;
 public record AgencyRequestValidator(
     Authority authority,
     Framework framework,
-    Facts facts,
+    Assessment assessment,
     Proposal proposal,
     ValidationResult result) {
 
@@ -80,7 +82,7 @@ public record AgencyRequestValidator(
    */
   private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus status) {
     boolean policySetsDate = status.due().stream().anyMatch(due -> due.calculation().isPresent());
-    if (policySetsDate && proposal.why().isEmpty()) {
+    if (policySetsDate && proposal.why().isEmpty() && !meetsNationalDate(agenciesAsked, status)) {
       result.addViolation(Reason.input("why", "Enter why this agency needs a different deadline."));
     }
     if (agenciesAsked.by().get().isBefore(proposal.happened().day())) {
@@ -125,9 +127,24 @@ public record AgencyRequestValidator(
     }
   }
 
+  /** Bringing returns forward for a late referral needs no explanation. */
+  private boolean meetsNationalDate(AgenciesAsked asked, StepStatus status) {
+    LocalDate day = asked.by().orElseThrow();
+    boolean inTime =
+        assessment
+            .review(asked.review())
+            .flatMap(review -> NationalDeadline.of(review, assessment))
+            .filter(national -> !day.isAfter(national.due()))
+            .isPresent();
+    return inTime
+        && status.due().stream()
+            .flatMap(due -> due.calculation().stream())
+            .noneMatch(policy -> day.isAfter(policy.day()));
+  }
+
   private boolean holds(Owner owner) {
     return owner.isHeldBy(
-        proposal.by().person(), authority.day(), authority.seats(framework, facts));
+        proposal.by().person(), authority.day(), authority.seats(framework, assessment.facts()));
   }
 
   /** Returns who may grant an extension under the policy; empty if the policy does not say. */

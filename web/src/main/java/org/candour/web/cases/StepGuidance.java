@@ -1,12 +1,15 @@
 package org.candour.web.cases;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewProgress;
 
 /**
@@ -14,13 +17,31 @@ import org.candour.engine.progress.ReviewProgress;
  * own.
  */
 final class StepGuidance {
+  private static final Set<String> TABS_WITH_DUE_DATES = Set.of("/returns", "/meetings", "/report");
+
   private StepGuidance() {}
 
-  /** Returns the guidance of the steps that can be done on this tab now. */
+  /**
+   * Returns any earlier national date, then the guidance of the steps that can be done on this tab
+   * now.
+   */
   static List<String> onTab(CaseView view, String tab) {
     if (view.isLimited()) {
       return List.of();
     }
+    return Stream.concat(nationalDates(view, tab), ofSteps(view, tab)).distinct().toList();
+  }
+
+  private static Stream<String> nationalDates(CaseView view, String tab) {
+    if (!TABS_WITH_DUE_DATES.contains(tab)) {
+      return Stream.empty();
+    }
+    return view.assessment().reviews().stream()
+        .flatMap(review -> view.nationalDeadline(review).stream())
+        .map(NationalDeadline::reminder);
+  }
+
+  private static Stream<String> ofSteps(CaseView view, String tab) {
     return view.assessment().all().stream()
         .flatMap(
             review ->
@@ -31,9 +52,7 @@ final class StepGuidance {
                         step ->
                             !step.labels().guidance().isEmpty()
                                 && isDoneOn(tab, review.type(), step)))
-        .flatMap(step -> step.labels().guidance().stream())
-        .distinct()
-        .toList();
+        .flatMap(step -> step.labels().guidance().stream());
   }
 
   private static boolean isDoneOn(String tab, ReviewType type, Step step) {

@@ -20,6 +20,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingDetails;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
@@ -137,7 +138,15 @@ record AgendaForm(
         step.step().name(),
         owner.name(),
         step.escalationPosition().isPresent(),
-        limits(step.due()),
+        Stream.concat(
+                view
+                    .assessment()
+                    .review(review)
+                    .flatMap(view::nationalDeadline)
+                    .map(NationalDeadline::reminder)
+                    .stream(),
+                limits(step.due()).stream())
+            .toList(),
         meetings.stream().map(this::option).toList(),
         proposed(data),
         ChallengeView.unanswered(view),

@@ -165,7 +165,9 @@ public class AgencyRequestController extends AbstractController {
 
   private RequestTarget target(CaseView view, FormData form) {
     return RequestTarget.of(
-        view.assessment().review(review).orElseThrow(NotFoundException::new), form.text("step"));
+        view,
+        view.assessment().review(review).orElseThrow(NotFoundException::new),
+        form.text("step"));
   }
 
   private CaseView open() {

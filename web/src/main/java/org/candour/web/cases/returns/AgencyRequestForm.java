@@ -39,7 +39,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
 
   private static final Control<String> MESSAGE = Control.narrative("words", "The message");
 
-  /** The due date for all, where the policy sets none. */
+  /** The due date for all, where the policy sets none or the referral was late. */
   private static final Control<LocalDate> DUE = Control.date("due", "The due date");
 
   private static final Control<LocalDate> PERIOD_FROM =

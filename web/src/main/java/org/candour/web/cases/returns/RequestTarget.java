@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Owner;
@@ -13,15 +15,18 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.NationalDeadline;
 
 /**
  * The step that the request form is about.
  *
  * @param step the step that agencies answer; empty if the review has none that applies
+ * @param national the report's national date, if the referral was late
  */
-record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
+record RequestTarget(
+    ReviewStatus review, Optional<StepStatus> step, Optional<NationalDeadline> national) {
   /** Selects the named step, or else the one that is most in need of a request. */
-  static RequestTarget of(ReviewStatus review, String named) {
+  static RequestTarget of(CaseView view, ReviewStatus review, String named) {
     List<StepStatus> steps =
         review.steps().stream()
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
@@ -32,7 +37,8 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
         steps.stream()
             .filter(step -> step.step().id().equals(named))
             .findFirst()
-            .or(() -> steps.stream().min(Comparator.comparingInt(step -> rank(review, step)))));
+            .or(() -> steps.stream().min(Comparator.comparingInt(step -> rank(review, step)))),
+        view.nationalDeadline(review));
   }
 
   private static int rank(ReviewStatus review, StepStatus step) {
@@ -62,10 +68,14 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
     return step.map(StepStatus::awaited).orElseGet(TreeSet::new);
   }
 
-  /** Returns the guidance of the step that sending the request completes. */
+  /** Returns any national date, and the guidance of the step that sending the request completes. */
   List<String> guidance() {
-    return review.openRequestFor(stepId()).stream()
-        .flatMap(status -> status.step().labels().guidance().stream())
+    return Stream.concat(
+            national
+                .map(date -> date.reminder() + " You can set an earlier due date below.")
+                .stream(),
+            review.openRequestFor(stepId()).stream()
+                .flatMap(status -> status.step().labels().guidance().stream()))
         .toList();
   }
 
@@ -88,12 +98,17 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
         .min(Comparator.naturalOrder());
   }
 
-  /** Returns whether the policy leaves the due date to be set case by case. */
+  /**
+   * Returns whether the policy leaves the due date to be set case by case, or its own may be too
+   * late.
+   */
   boolean takesDueDate() {
-    return dueDate().isEmpty()
-        && step.stream()
-            .flatMap(status -> status.step().limits().stream())
-            .anyMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase);
+    if (dueDate().isPresent()) {
+      return national.isPresent();
+    }
+    return step.stream()
+        .flatMap(status -> status.step().limits().stream())
+        .anyMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase);
   }
 
   /** Returns what has to happen before the request can go out; empty if nothing does. */

@@ -64,7 +64,7 @@ public record ReturnsPageBuilder(
     Optional<AgencyReturn> open = selected.or(this::firstReceived);
     for (ReviewStatus review : view.assessment().reviews()) {
       if (view.reads(review.review())) {
-        String current = RequestTarget.of(review, "").stepId();
+        String current = RequestTarget.of(view, review, "").stepId();
         review.steps().stream()
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
             .filter(step -> step.step().id().equals(current) || hasBegun(step))

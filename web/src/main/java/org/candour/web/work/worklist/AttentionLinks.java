@@ -2,6 +2,7 @@ package org.candour.web.work.worklist;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,11 +85,14 @@ public class AttentionLinks {
   }
 
   /**
-   * Links to the meeting records that count only once confirmed, or to those that already count.
+   * Links to the meeting records that count only once confirmed, or to those that already count,
+   * one of each case at a time.
    */
   static List<Link> meetingRecords(Caller caller, HomeView.Pending pending, boolean waiting) {
+    Set<String> listed = new HashSet<>();
     return pending.records().stream()
         .filter(record -> record.waits() == waiting)
+        .filter(record -> waiting || listed.add(record.reference()))
         .map(
             record ->
                 Link.to(

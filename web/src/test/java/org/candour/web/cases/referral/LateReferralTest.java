@@ -3,13 +3,18 @@ package org.candour.web.cases.referral;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.CasePageFixture;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -81,5 +86,47 @@ class LateReferralTest {
                 referred("dudley", Map.of("incident-on", day(2, 1), "council-aware", day(2, 12)))))
         .as("the policy already counts from becoming aware")
         .isEmpty();
+  }
+
+  @Test
+  void gives_the_national_date_on_the_tabs_where_dates_are_chosen() {
+    CaseView view = inKent(day(2, 12), day(2, 16));
+    assertThat(List.of("/returns", "/meetings", "/report"))
+        .allSatisfy(
+            tab -> assertThat(CaseHeader.of(view, tab).guidance().get(0)).contains("9 March 2026"));
+  }
+
+  @Test
+  void lets_returns_be_due_earlier_without_a_reason() {
+    LocalDate earlier = LocalDate.of(2026, 3, 5);
+    CaseView view =
+        CasePageFixture.withStep("kent", "agency-summaries")
+            .referredWith(
+                Map.of(
+                    "incident-on",
+                    day(2, 1),
+                    "council-aware",
+                    day(2, 12),
+                    "panel-notified-on",
+                    day(2, 16)))
+            .onReferral(new AgencyEvent.AgenciesNamed("review-1", Set.of("education")))
+            .onReferral(
+                new ProgressEvent.StepDone(
+                    "review-1",
+                    "summaries-requested",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of()))
+            .onReferral(
+                new AgencyEvent.AgenciesAsked(
+                    "review-1",
+                    "agency-summaries",
+                    Set.of("education"),
+                    Optional.of(earlier),
+                    false,
+                    Map.of()))
+            .view();
+    assertThat(view.assessment().reviews().get(0).step("agency-summaries").orElseThrow().due())
+        .anyMatch(due -> due.day().equals(Optional.of(earlier)));
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The pages for requesting returns")
 class RequestPagesTest {
   private static RequestTarget target(CaseView view) {
-    return RequestTarget.of(view.assessment().reviews().get(0), "");
+    return RequestTarget.of(view, view.assessment().reviews().get(0), "");
   }
 
   private static FormData form(String... fields) {
