@@ -439,6 +439,7 @@ components:
         sheets: { type: array, items: { $ref: "#/components/schemas/ImportSheetChoice" } }
         values: { type: array, items: { $ref: "#/components/schemas/ImportValueChoice" } }
         options: { type: array, items: { type: string }, description: "Ids from `options` in the preview, such as `hidden-rows`." }
+        matchReason: { type: string, maxLength: 20000, description: "Only for history: why words in open actions that may identify a person can be shared." }
     ImportSheetChoice:
       type: object
       required: [number]

@@ -338,6 +338,7 @@ paths:
       description: >-
         Business unit only. Statuses and fill colours are matched for each sheet separately. Without `save`, nothing
         changes. Repeating a request adds nothing, and a changed row corrects what it imported before.
+        With the option `track-actions`, open actions become ordinary actions.
       requestBody:
         required: true
         content:
@@ -391,6 +392,32 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/HistoryRemoval" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/history/actions:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: trackImportedActions
+      tags: [cases]
+      summary: Make open imported actions ordinary actions
+      description: Business unit only. Their owners get tasks, emails and reminders.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportedActionsToTrack" }
+      responses:
+        "200":
+          description: Their owners have them.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ImportedActionsTracked" }
         "400": { $ref: "#/components/responses/BadInput" }
         "409": { $ref: "#/components/responses/KeyReused" }
         "413": { $ref: "#/components/responses/TooLarge" }
@@ -466,15 +493,36 @@ components:
         outcome: { description: "The id of the option decided." }
         reported: { description: "When the outcome was sent to whoever must be told." }
         source: { description: "The sheet and row that it came from." }
-        keptUntil: { description: "Absent if the policy sets no retention period." }
+        keptUntil: { description: "Absent if the policy sets no retention period, or the review is unfinished or a case." }
+        state: { enum: [unfinished, plan-only], description: "Absent for a finished review. `plan-only` holds the plan of a case, or of no review." }
+        continuedIn: { description: "The reference of the case that is counted in its place." }
     PastItem:
       x-record: org.candour.api.reporting.history.PastReviewResponse$ItemResponse
       description: An imported finding, recommendation or action.
       properties:
         recommendation: { description: "The id of the recommendation that an action answers." }
         agency: { description: "Absent if no one agency owns the action." }
+        trackedIn: { description: "The reference of the case or matter that now holds it. The other fields stay as imported." }
+        trackedAs: { description: "Its id there." }
         status: { enum: [not-started, in-progress, reported-done, closed, not-recorded] }
         effect: { enum: [improved, unchanged, too-early] }
+    ImportedActionsToTrack:
+      type: object
+      required: [actions]
+      additionalProperties: false
+      properties:
+        actions: { type: array, maxItems: 200, items: { $ref: "#/components/schemas/ImportedActionToTrack" } }
+        matchReason: { type: string, maxLength: 20000, description: "Why words that may identify a person can be shared." }
+    ImportedActionToTrack:
+      type: object
+      required: [pastItem]
+      additionalProperties: false
+      properties:
+        pastItem: { type: string, description: "The imported action's id." }
+        agency: { type: string, description: "Required if it was imported without one." }
+        due: { type: string, format: date, description: "Required if it was imported without one." }
+    ImportedActionsTracked:
+      x-record: org.candour.api.reporting.history.PastReviewResponse$TrackedResponse
     PastReviewToRemove:
       type: object
       required: [reason]

@@ -52,5 +52,25 @@ record CanaryHistory(CanaryCase subject) {
             + review.at("/actions/1/id").asText(),
         "{'reason': '$HISTORY_REMOVAL_REASON'}");
     subject.disclosures().erased(Canary.REMOVED_PAST_ACTION);
+    subject.ids("action owner").forEach(agency -> track(history, reference, agency));
+  }
+
+  /** The owner reads the action, but not its recommendation, its notes or its review's title. */
+  private void track(String history, String reference, String agency) {
+    String plan =
+        "Review,Recommendation,Action,Notes,Status\n%s,%s,Send out the %s,%s,Ongoing"
+            .formatted(
+                reference,
+                subject.text(Canary.PAST_RECOMMENDATION),
+                subject.text(Canary.TRACKED_PAST_ACTION),
+                subject.text(Canary.PAST_ACTION));
+    subject.post(Role.UNIT, history + "/import/actions", request(plan, subject.id("type")));
+    subject.post(
+        Role.UNIT,
+        history + "/actions",
+        "{'actions': [{'pastItem': '%s', 'agency': '%s', 'due': '%s'}]}",
+        find(subject.get(Role.UNIT, history), reference).at("/actions/1/id").asText(),
+        agency,
+        CanaryCase.day(30));
   }
 }

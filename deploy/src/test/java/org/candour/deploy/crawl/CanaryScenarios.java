@@ -67,6 +67,7 @@ final class CanaryScenarios {
     mk.castFor(DRAFTER, "probation");
     mk.castFor(NOT_INVOLVED, "education");
     mk.castFor(ACTION_OWNER, "bucks-fire");
+    mk.remember("action owner", "bucks-fire");
     castRequesters(mk, "voluntary-sector");
     mk.castAs(
         Role.MATTER_READER,

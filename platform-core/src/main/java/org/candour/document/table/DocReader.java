@@ -64,6 +64,14 @@ final class DocReader {
         hasPlain |= visible && !struck;
       }
     }
+    for (int i = 0; i < cell.numParagraphs(); i++) {
+      if (cell.getParagraph(i).isInList()) {
+        tables.noteOnSheet(TableCollector.NUMBERS);
+      }
+    }
+    if (cell.text().contains("FORMDROPDOWN") || cell.text().contains("FORMCHECKBOX")) {
+      tables.noteOnSheet(TableCollector.CONTROLS);
+    }
     tables.textCell(column, clean(text.toString(), tables), fill(cell), hasStruck, hasPlain);
   }
 

@@ -1,8 +1,14 @@
 package org.candour.document.table;
 
+import java.io.IOException;
 import java.nio.CharBuffer;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.candour.document.office.ZipContainer;
+import org.jspecify.annotations.Nullable;
 import org.xml.sax.Attributes;
 import org.xml.sax.helpers.DefaultHandler;
 
@@ -23,12 +29,20 @@ final class DocxTableHandler extends DefaultHandler {
           "trPrChange",
           "tabs");
 
+  private static final Set<String> NUMBERING = Set.of("pStyle", "numId", "ilvl");
   private static final Set<String> REVISIONS = Set.of("ins", "del", "moveFrom", "moveTo");
 
   private final TableCollector tables;
   private final StringBuilder text = new StringBuilder();
 
   private final Set<Integer> mergedColumns = new HashSet<>();
+  private final DocxNumbering numbering;
+  private final Map<String, String> paragraph = new HashMap<>();
+  private @Nullable DocxFormField field;
+
+  /** Whether text would repeat the value of the form field that is open. */
+  private boolean fieldShown;
+
   private int ignoredDepth;
   private int tableDepth;
   private int row;
@@ -45,8 +59,14 @@ final class DocxTableHandler extends DefaultHandler {
   private boolean hasStruckText;
   private boolean hasPlainText;
 
-  DocxTableHandler(TableCollector tables) {
+  private DocxTableHandler(TableCollector tables, DocxNumbering numbering) {
     this.tables = tables;
+    this.numbering = numbering;
+  }
+
+  static void read(ZipContainer zip, TableCollector tables) throws IOException {
+    String main = zip.mainPart().orElseThrow();
+    zip.parse(main, new DocxTableHandler(tables, DocxNumbering.read(zip, main)));
   }
 
   @Override
@@ -56,6 +76,13 @@ final class DocxTableHandler extends DefaultHandler {
     }
     if (ignoredDepth > 0 || IGNORED.contains(name)) {
       ignoredDepth++;
+      if (name.equals("del")) {
+        paragraph.clear(); // a deleted paragraph takes no number
+      }
+    } else if (NUMBERING.contains(name)) {
+      paragraph.put(name, XmlAttributes.text(attributes, "val"));
+    } else if (field != null) {
+      field.read(name, XmlAttributes.text(attributes, "val"));
     } else if (name.equals("tbl")) {
       tableDepth++;
     } else if (tableDepth > 0) {
@@ -78,6 +105,7 @@ final class DocxTableHandler extends DefaultHandler {
       case "gridBefore" -> column = gridColumns(attributes);
       case "tc" -> {
         text.setLength(0);
+        fieldShown = false;
         span = 1;
         fill = "";
         hasStruckText = false;
@@ -112,7 +140,9 @@ final class DocxTableHandler extends DefaultHandler {
       case "vanish" -> runHidden = isOn(attributes);
       case "strike", "dstrike" -> runStruck |= isOn(attributes);
       case "showingPlcHdr" -> placeholder = isOn(attributes);
-      case "t" -> inText = true;
+      case "t" -> inText = !fieldShown;
+      case "ffData" -> field = new DocxFormField();
+      case "fldChar" -> fieldShown &= !XmlAttributes.text(attributes, "fldCharType").equals("end");
       case "br", "cr" -> append("\n");
       case "tab", "ptab" -> append(" ");
       case "noBreakHyphen" -> append("-");
@@ -153,6 +183,8 @@ final class DocxTableHandler extends DefaultHandler {
     }
     switch (name) {
       case "t" -> inText = false;
+      case "ffData" -> endField();
+      case "pPr" -> numberParagraph();
       case "trPr" -> inRowProperties = false;
       case "tcPr" -> inCellProperties = false;
       case "sdt" -> placeholder = false;
@@ -166,6 +198,25 @@ final class DocxTableHandler extends DefaultHandler {
         }
       }
       default -> {}
+    }
+  }
+
+  private void endField() {
+    if (field != null) {
+      append(field.shown());
+      fieldShown = !field.shown().isEmpty();
+      field = null;
+    }
+  }
+
+  /** Paragraphs outside tables are counted too, because a list can run through both. */
+  private void numberParagraph() {
+    Optional<String> number = numbering.next(paragraph);
+    paragraph.clear();
+    if (tableDepth > 0) {
+      number.ifPresentOrElse(
+          shown -> TableCollector.append(text, shown.isEmpty() ? "" : shown + " "),
+          () -> tables.noteOnSheet(TableCollector.NUMBERS));
     }
   }
 

@@ -156,6 +156,9 @@ final class OpenDocumentHandler extends DefaultHandler {
           struck.push(
               styles.isStruck(XmlAttributes.text(attributes, "style-name"))
                   || (struck.isEmpty() ? styles.isStruck(cellStyle) : struck.element()));
+      case "list" -> tables.noteOnSheet(TableCollector.NUMBERS);
+      case "control", "fieldmark" -> tables.noteOnSheet(TableCollector.CONTROLS);
+      case "conditional-format" -> tables.noteOnSheet(TableCollector.CONDITIONAL);
       case "s", "tab" -> TableCollector.append(text, " ");
       case "line-break" -> TableCollector.append(text, "\n");
       default -> {}

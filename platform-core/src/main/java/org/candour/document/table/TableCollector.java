@@ -15,6 +15,10 @@ final class TableCollector {
       "The file has tracked changes. It is read as if they had all been accepted.";
   static final String HIDDEN_TEXT = "Text that is formatted as hidden is not read.";
   static final String FOOTNOTES = "Footnotes and endnotes are not read.";
+  static final String NUMBERS = "Automatic numbers and bullets are not read. Type any that matter.";
+  static final String CONTROLS =
+      "Drop-down fields and check boxes are not read. Type their values into the cells.";
+  static final String CONDITIONAL = "Colours and icons from conditional formatting are not read.";
   static final String PICTURES = "Pictures and symbols in cells are not read.";
 
   /** The most characters in one cell; Excel allows 32,767. */

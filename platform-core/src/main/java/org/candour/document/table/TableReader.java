@@ -96,7 +96,7 @@ public final class TableReader {
     try (ZipContainer zip = ZipContainer.of(content)) {
       switch (format) {
         case XLSX -> XlsxReader.read(zip, tables);
-        case DOCX -> zip.parse(zip.mainPart().orElseThrow(), new DocxTableHandler(tables));
+        case DOCX -> DocxTableHandler.read(zip, tables);
         default -> OpenDocumentHandler.read(zip, tables);
       }
     } catch (OpenXML4JException | SAXException | XmlException e) {

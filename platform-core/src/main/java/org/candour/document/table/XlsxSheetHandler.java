@@ -88,6 +88,8 @@ final class XlsxSheetHandler extends XMLFilterImpl
       }
       case "c" -> startCell(attributes);
       case "f" -> formula = true;
+      case "control" -> tables.noteOnSheet(TableCollector.CONTROLS);
+      case "conditionalFormatting" -> tables.noteOnSheet(TableCollector.CONDITIONAL);
       case "mergeCell" -> {
         CellRangeAddress range = CellRangeAddress.valueOf(XmlAttributes.text(attributes, "ref"));
         tables.mergeDown(range.getFirstColumn(), range.getFirstRow() + 1, range.getLastRow() + 1);

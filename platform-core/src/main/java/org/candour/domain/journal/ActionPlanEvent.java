@@ -60,6 +60,9 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     /** The answer key for the action's type, if the framework has types. */
     public static final String TYPE = "type-of-action";
 
+    /** The answer key that marks an action from an imported plan, which may already be overdue. */
+    public static final String IMPORTED = "from-imported-plan";
+
     public ActionAgreed {
       answers = Map.copyOf(answers);
     }

@@ -171,7 +171,10 @@ public record ActionValidator(
       result.addViolation(
           Reason.input(ActionAgreed.TYPE, "Select one of this review’s types of action."));
     }
-    validateOwner(actionAgreed.agency(), actionAgreed.person(), actionAgreed.by());
+    validateOwner(actionAgreed.agency(), actionAgreed.person());
+    if (!actionAgreed.answers().containsKey(ActionAgreed.IMPORTED)) {
+      validateDueDate(actionAgreed.by());
+    }
   }
 
   private void validateChange(ActionChanged actionChanged, ActionStatus action) {
@@ -188,7 +191,8 @@ public record ActionValidator(
               .withRemedy("Change the owner or the due date."));
     }
     requireText(actionChanged, REASON, "Enter a reason for the change.");
-    validateOwner(actionChanged.agency(), actionChanged.person(), actionChanged.by());
+    validateOwner(actionChanged.agency(), actionChanged.person());
+    validateDueDate(actionChanged.by());
   }
 
   private void validateReport(ActionReported actionReported, ActionStatus action) {
@@ -263,7 +267,7 @@ public record ActionValidator(
     }
   }
 
-  private void validateOwner(String agency, Optional<PersonId> person, LocalDate by) {
+  private void validateOwner(String agency, Optional<PersonId> person) {
     if (!framework.knowsAgency(agency)) {
       String nearest =
           SpellingSuggester.didYouMean(agency, framework.agencies().keySet())
@@ -284,6 +288,9 @@ public record ActionValidator(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
               .withRemedy("Select a different person."));
     }
+  }
+
+  private void validateDueDate(LocalDate by) {
     if (by.isBefore(proposal.happened().day())) {
       result.addViolation(
           Reason.integrity("by", LondonTime.format(by) + " is before the date this was agreed.")

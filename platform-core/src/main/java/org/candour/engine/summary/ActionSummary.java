@@ -83,6 +83,21 @@ public record ActionSummary(
     return since.isAfter(day) ? earlier.flatMap(before -> before.asAt(day)) : Optional.of(this);
   }
 
+  /** Returns these values as the later ones of the imported action that this one took over. */
+  public ActionSummary continuing(ActionSummary past) {
+    return new ActionSummary(
+        past.id,
+        false,
+        past.recommendation,
+        agency,
+        due,
+        status,
+        done,
+        effect,
+        since,
+        Optional.of(earlier.map(before -> before.continuing(past)).orElse(past)));
+  }
+
   /** Returns whether the values are the same, whenever they applied. */
   boolean hasValuesOf(ActionSummary other) {
     return List.of(recommendation, agency, due, status, done, effect)

@@ -166,6 +166,27 @@ public record ReviewSummary(
         furtherSubjects);
   }
 
+  public ReviewSummary withActions(List<ActionSummary> others) {
+    return new ReviewSummary(
+        subject,
+        reference,
+        review,
+        kind,
+        type,
+        typeName,
+        concept,
+        received,
+        decision,
+        limit,
+        signedOff,
+        published,
+        ended,
+        position,
+        recommendations,
+        others,
+        furtherSubjects);
+  }
+
   /** Returns the path of its page, below the partnership's. */
   public String path() {
     return imported() ? "history/" + subject : "cases/" + reference;

@@ -61,7 +61,7 @@ public record ErasureTargets(Sql sql) {
           Map.entry("draft_revision", "a policy that is being written, with its examples"),
           Map.entry("calendar", "closure days"),
           Map.entry("case_summary", "dates, ids and names from the framework"),
-          Map.entry("past_review", "imported history belongs to no case, and is removed whole"),
+          Map.entry("past_review", "removed whole, by itself or with the case that continues it"),
           Map.entry("past_item", "removed singly, or with its past review"),
           Map.entry("journal_entry", "a commitment stands in place of each personal value"),
           Map.entry("personal_value", "what is erased itself"),

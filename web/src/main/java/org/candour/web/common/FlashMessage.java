@@ -140,6 +140,10 @@ public enum FlashMessage {
   RELEASE_KEPT("The publication will stay public when the case is erased."),
   PUBLIC_PAGE_ON("The public page is on. Anyone can read it."),
   PUBLIC_PAGE_OFF("The public page is off."),
+  HISTORY_TRACKED(
+      "The open actions are now tasks for their agencies. Anyone who has yet to join will see theirs when they do."),
+  HISTORY_NEEDS_OWNERS(
+      "The plan has been imported. Add the missing owners and due dates to make its remaining open actions tasks."),
   HISTORY_IMPORTED("The rows have been imported. They now count in learning, charts and reports."),
   HISTORY_REMOVED("What you chose has been removed from the imported history."),
   LETTERHEAD_SAVED("Letterhead saved. It will appear on letters and reports from now on."),

@@ -72,6 +72,11 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
   }
 
   public Outcome<ImportResult> run(TableImport importer) {
+    return run(importer, Optional.empty());
+  }
+
+  /** Runs an import that shares text, with any reason for confirming its matches. */
+  public Outcome<ImportResult> run(TableImport importer, Optional<String> matchReason) {
     TableFile tables;
     try {
       tables = ImportSource.read(importer.user().partnership(), file.array());
@@ -88,7 +93,7 @@ public record ImportRequest(ByteString file, ImportChoices choices, boolean save
           preview.problems().stream().map(problem -> Reason.input("file", problem)).toList());
     }
     return save
-        ? importer.confirm(tables, choices)
+        ? importer.confirm(tables, choices, matchReason)
         : new Outcome.Done<>(ImportResult.unsaved(preview));
   }
 

@@ -9,6 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
@@ -40,7 +41,10 @@ public class HistoryImportResource extends AbstractResource {
         HistoryContents.of(contents)
             .flatMap(known -> historyService.importer(user, known))
             .orElseThrow(ProblemException::notFound);
+    Optional<String> matchReason = json.optionalNarrative("matchReason");
     return OutcomeResponses.withoutETag(
-        ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
+        ImportRequest.read(json).run(importer, matchReason),
+        Response.Status.OK,
+        ImportResponse::of);
   }
 }

@@ -90,6 +90,29 @@ public class HistoryResource extends AbstractResource {
     return removed(historyService.removeAll(user, command, options));
   }
 
+  @POST
+  @Path("actions")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response track(JsonRequest json) {
+    TenantUser user = user();
+    HistoryCommand.TrackImportedActions command =
+        new HistoryCommand.TrackImportedActions(
+            json.objects(
+                "actions",
+                action ->
+                    new HistoryCommand.TrackImportedActions.Selected(
+                        action.text("pastItem"),
+                        action.optionalText("agency"),
+                        action.optionalDay("due"))));
+    CommandOptions options = commandOptions().sharing(json);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        historyService.track(user, command, options),
+        Response.Status.OK,
+        PastReviewResponse.TrackedResponse::new);
+  }
+
   private static Response removed(Outcome<Integer> outcome) {
     return OutcomeResponses.withoutETag(
         outcome, Response.Status.OK, PastReviewResponse.RemovalResponse::new);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.PastReviewView;
@@ -33,7 +34,9 @@ public record PastReviewResponse(
     Optional<LocalDate> keptUntil,
     List<ItemResponse> findings,
     List<ItemResponse> recommendations,
-    List<ItemResponse> actions)
+    List<ItemResponse> actions,
+    Optional<String> state,
+    Optional<String> continuedIn)
     implements JsonResponse {
 
   /** A finding, recommendation or action. */
@@ -51,7 +54,9 @@ public record PastReviewResponse(
       Optional<String> effect,
       Optional<LocalDate> checked,
       Optional<String> notes,
-      String source) {
+      String source,
+      Optional<String> trackedIn,
+      Optional<String> trackedAs) {
 
     static ItemResponse of(PastItem item) {
       PastItem.Progress progress = item.progress();
@@ -70,7 +75,9 @@ public record PastReviewResponse(
           progress.effect().map(WireCodes::of),
           progress.checked(),
           given(item.notes()),
-          item.source());
+          item.source(),
+          item.tracked().map(tracked -> tracked.in().reference()),
+          item.tracked().map(PastItem.Tracked::action));
     }
   }
 
@@ -85,6 +92,9 @@ public record PastReviewResponse(
           page.total());
     }
   }
+
+  /** The number of imported actions that became ordinary actions. */
+  public record TrackedResponse(int actions) implements JsonResponse {}
 
   /** The number of past reviews that a removal deleted or changed. */
   public record RemovalResponse(int reviews) implements JsonResponse {}
@@ -115,7 +125,11 @@ public record PastReviewResponse(
         view.keptUntil(),
         items(review, PastItem.Kind.FINDING),
         items(review, PastItem.Kind.RECOMMENDATION),
-        items(review, PastItem.Kind.ACTION));
+        items(review, PastItem.Kind.ACTION),
+        Optional.of(review.state())
+            .filter(state -> state != PastReview.State.FINISHED)
+            .map(WireCodes::of),
+        review.continuedIn().map(LiveCase::reference));
   }
 
   private static List<ItemResponse> items(PastReview review, PastItem.Kind kind) {

@@ -13,9 +13,9 @@ import org.candour.application.common.disclosure.SharedTexts;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
+import org.candour.application.common.request.VisibleHistory;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.learning.LearningRepository;
@@ -46,11 +46,7 @@ record LearningItemReader(RequestContext request) {
       items.addAll(of(rows.get(i), cases.get(i).caseFile()));
     }
     if (scope.everyCase()) {
-      request
-          .tx()
-          .repository(HistoryRepository.class)
-          .all(request.partnership())
-          .forEach(review -> items.addAll(of(review)));
+      new VisibleHistory(request).all().forEach(review -> items.addAll(of(review)));
     }
     items.removeIf(item -> item.text().isEmpty());
     items.sort(Comparator.comparing(LearningItem::day).reversed());
@@ -229,7 +225,7 @@ record LearningItemReader(RequestContext request) {
     Optional<LearningItem.Source> source =
         Optional.of(new LearningItem.Source(review.id(), review.reference(), "", type, true));
     return review.items().stream()
-        .filter(item -> item.kind() != PastItem.Kind.ACTION)
+        .filter(item -> item.kind() != PastItem.Kind.ACTION && item.tracked().isEmpty())
         .map(
             item ->
                 new LearningItem(
@@ -262,16 +258,28 @@ record LearningItemReader(RequestContext request) {
                             && !Collections.disjoint(made.themes(), item.themes()));
     return answered
         .flatMap(made -> review.actionsFor(made.id()).stream())
-        .map(
+        .flatMap(
             action ->
-                new LearningItem.Action(
-                    action.text(),
-                    action.progress().agency().isEmpty() ? "" : agency(action.progress().agency()),
-                    action.progress().status().label(),
-                    action.notes(),
-                    action.progress().effect(),
-                    ""))
+                action
+                    .tracked()
+                    .map(this::asItIsNow)
+                    .orElseGet(() -> Stream.of(asImported(action))))
         .toList();
+  }
+
+  private Stream<LearningItem.Action> asItIsNow(PastItem.Tracked tracked) {
+    return request.open(tracked.in().reference()).stream()
+        .flatMap(opened -> actions(opened.assessment().plan(), List.of(tracked.action())).stream());
+  }
+
+  private LearningItem.Action asImported(PastItem action) {
+    return new LearningItem.Action(
+        action.text(),
+        action.progress().agency().isEmpty() ? "" : agency(action.progress().agency()),
+        action.progress().status().label(),
+        action.notes(),
+        action.progress().effect(),
+        "");
   }
 
   private String agency(String id) {

@@ -16,6 +16,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.MatterAnswers;
 
 /** Finds or opens the matter that holds the actions from one body's meetings in one year. */
@@ -40,6 +41,19 @@ public record MeetingActionsMatter(CommandContext context) {
         .orElseGet(() -> open(type, body, year));
   }
 
+  /** Opens an action log that belongs to no body, so that no body's members read it. */
+  public CaseRow openWithoutBody(ReviewType type, String title) {
+    return open(
+        type,
+        Map.of(
+            MatterType.TITLE,
+            new Value.Text(title),
+            MatterType.GROUP,
+            new Value.NotKnown(),
+            MatterType.YEAR,
+            new Value.Whole(LondonTime.dayOf(context.now()).getYear())));
+  }
+
   /** Returns the type of matter that holds meeting actions, if the policy has one. */
   public static Optional<ReviewType> typeIn(Framework framework) {
     return framework.matterTypes().stream()
@@ -61,6 +75,10 @@ public record MeetingActionsMatter(CommandContext context) {
             MatterType.TITLE, new Value.Text(context.request().bodyName(body) + ", " + year),
             MatterType.GROUP, new Value.Choice(body),
             MatterType.YEAR, new Value.Whole(year));
+    return open(type, answers);
+  }
+
+  private CaseRow open(ReviewType type, Map<String, Value> answers) {
     return new CaseCommandHandler(new CommandContext(context.request(), CommandOptions.now()))
         .refer(new ReferralCommand.Refer(type.id(), "", Map.of(), answers))
         .row();

@@ -1,5 +1,7 @@
 package org.candour.application.common.command;
 
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import org.candour.domain.storage.Stored;
 
@@ -9,6 +11,23 @@ public sealed interface HistoryCommand extends Command {
   @Stored("ImportHistory")
   @CommandLabel("Import history")
   record ImportHistory(int rows) implements HistoryCommand {}
+
+  /** Makes open imported actions ordinary actions. */
+  @Stored("TrackImportedActions")
+  @CommandLabel("Give imported actions to their owners")
+  record TrackImportedActions(List<Selected> actions) implements HistoryCommand {
+    public TrackImportedActions {
+      actions = List.copyOf(actions);
+    }
+
+    /** An imported action, with any owner or due date to use in place of the imported one. */
+    @Stored
+    public record Selected(String item, Optional<String> agency, Optional<LocalDate> due) {
+      public Selected(String item) {
+        this(item, Optional.empty(), Optional.empty());
+      }
+    }
+  }
 
   /**
    * Deletes a past review, or one of its items.

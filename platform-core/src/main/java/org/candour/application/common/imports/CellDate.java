@@ -11,17 +11,23 @@ import org.candour.domain.criteria.Value;
  * @param qualifier what else must be kept, such as "to 3 May 2024" or the words of an uncertain
  *     date
  * @param guess how an unclear date was interpreted, or empty
+ * @param end the end of a range; otherwise the same as {@code value}
  */
-public record CellDate(Value value, Optional<LocalTime> time, String qualifier, String guess) {
+public record CellDate(
+    Value value, Optional<LocalTime> time, String qualifier, String guess, Value end) {
   static CellDate of(Value value) {
-    return new CellDate(value, Optional.empty(), "", "");
+    return new CellDate(value, Optional.empty(), "", "", value);
   }
 
   CellDate withQualifier(String text) {
-    return new CellDate(value, time, text, guess);
+    return new CellDate(value, time, text, guess, end);
   }
 
   CellDate withGuess(String text) {
-    return new CellDate(value, time, qualifier, text);
+    return new CellDate(value, time, qualifier, text, end);
+  }
+
+  CellDate until(CellDate last) {
+    return new CellDate(value, time, qualifier, guess, last.value());
   }
 }

@@ -60,7 +60,8 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
   private static final Pattern YEAR = Pattern.compile("\\d{4}");
   private static final Pattern SERIAL = Pattern.compile("([2-5]\\d{4})(\\.\\d+)?");
   private static final Pattern ZONED = Pattern.compile("(.+:.+?) ?(z|utc|[+-]\\d{2}:?\\d{2})");
-  private static final Pattern RANGE = Pattern.compile(" (?:to|until|till|and|&) | ?- ?");
+  private static final Pattern RANGE =
+      Pattern.compile(" (?:to|until|till|and|&) | ?- ?|(?<=[a-z]) ?/ ?(?=[a-z])");
 
   /** The start of a range that shares its month or year with the end. */
   private static final Pattern SHORT_START =
@@ -154,6 +155,7 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
         return Optional.of(
             start
                 .get()
+                .until(end.get())
                 .withQualifier(
                     word
                         + end.get().value().displayText()
@@ -170,15 +172,24 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
       return Optional.empty();
     }
     if (start.group(3) != null) {
-      return trySingle(text + " " + last.getYear());
+      return latestBefore(text, last);
     }
     if (!(end.value() instanceof Value.Moment)) {
       return Optional.empty();
     }
-    return trySingle(
-        start.group(2) != null
-            ? text + " " + last.getYear()
-            : last.getYear() + "-" + last.getMonthValue() + "-" + start.group(1));
+    return start.group(2) != null
+        ? latestBefore(text, last)
+        : trySingle(last.getYear() + "-" + last.getMonthValue() + "-" + start.group(1));
+  }
+
+  /** Gives a start its year: "November - February 2026" starts in 2025. */
+  private Optional<CellDate> latestBefore(String start, LocalDate end) {
+    return trySingle(start + " " + end.getYear())
+        .flatMap(
+            date ->
+                firstDay(date).getMonthValue() > end.getMonthValue()
+                    ? trySingle(start + " " + (end.getYear() - 1))
+                    : Optional.of(date));
   }
 
   private static LocalDate firstDay(CellDate date) {
@@ -276,11 +287,8 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
   }
 
   private static CellDate at(LocalDateTime at, boolean timed) {
-    return new CellDate(
-        new Value.Moment(new OnDate(at.toLocalDate())),
-        timed ? Optional.of(at.toLocalTime()) : Optional.empty(),
-        "",
-        "");
+    Value day = new Value.Moment(new OnDate(at.toLocalDate()));
+    return new CellDate(day, timed ? Optional.of(at.toLocalTime()) : Optional.empty(), "", "", day);
   }
 
   private int year(String digits) {

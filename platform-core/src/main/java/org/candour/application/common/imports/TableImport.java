@@ -1,5 +1,6 @@
 package org.candour.application.common.imports;
 
+import java.util.Optional;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.document.table.TableFile;
@@ -15,4 +16,15 @@ public interface TableImport {
 
   /** Saves the rows that the preview takes, and remembers the choices. */
   Outcome<ImportResult> confirm(TableFile file, ImportChoices choices);
+
+  /** The same for an import that shares text, with any reason for confirming its matches. */
+  default Outcome<ImportResult> confirm(
+      TableFile file, ImportChoices choices, Optional<String> matchReason) {
+    return confirm(file, choices);
+  }
+
+  /** Returns the choices with which a page first previews a file. */
+  default ImportChoices suggestedChoices() {
+    return ImportChoices.NONE;
+  }
 }

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.FileTexts;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
+import org.candour.application.common.request.VisibleHistory;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
@@ -49,6 +52,8 @@ public final class Copies {
   private final Map<String, JournalCopies> journals = new LinkedHashMap<>();
   private final List<SurveyComment> comments = new ArrayList<>();
   private final List<PastReview> pastReviews = new ArrayList<>();
+  private final List<PastReview> ownHistory = new ArrayList<>();
+  private final Map<String, PastReview> erasedItems = new LinkedHashMap<>();
   private final List<Copy> listed = new ArrayList<>();
 
   /** Plans the erasure of the copies. The journal must still hold the values. */
@@ -97,8 +102,20 @@ public final class Copies {
                 .flatMap(version -> version.bodies().keySet().stream()))
         .distinct()
         .forEach(this::addBody);
-    if (words.hasDetails()) {
-      history().all(request.partnership()).forEach(this::addPastReview);
+    boolean whole =
+        !chosen.isEmpty()
+            && journal.stream()
+                .flatMap(entry -> RetentionStatus.personal(entry).stream())
+                .allMatch(chosen::contains);
+    for (PastReview review : history().all(request.partnership())) {
+      if (review.continuedIn().filter(live -> live.id().equals(row.id())).isEmpty()) {
+        addPastReview(review, text -> words.hasDetails() ? words.inOtherText(text) : text);
+      } else if (whole) {
+        ownHistory.add(review);
+        listed.add(new Copy("Imported history of " + row.reference(), Copy.Fate.ERASED));
+      } else {
+        addPastReview(review, text -> words.inOwnText(journal.get(0).event(), text));
+      }
     }
   }
 
@@ -165,11 +182,23 @@ public final class Copies {
   }
 
   /** Like another case, it keeps its notes, but not the name in text that a report could quote. */
-  private void addPastReview(PastReview review) {
-    PastReview redacted = review.reworded(words::inOtherText);
+  private void addPastReview(PastReview review, UnaryOperator<String> redaction) {
+    PastReview redacted = review.reworded(redaction);
+    for (PastItem item : review.items()) {
+      if (item.tracked().filter(tracked -> tracked.in().id().equals(row.id())).isPresent()
+          && lostTexts.contains(item.text())) {
+        redacted = redacted.without(item.id());
+        erasedItems.put(item.id(), review);
+      }
+    }
     if (!redacted.equals(review)) {
       pastReviews.add(redacted);
-      listed.add(new Copy("Past review " + review.reference(), Copy.Fate.REDACTED));
+      listed.add(
+          new Copy(
+              new VisibleHistory(request).among(List.of(review)).isEmpty()
+                  ? "Another case"
+                  : "Past review " + review.reference(),
+              Copy.Fate.REDACTED));
     }
   }
 
@@ -290,5 +319,12 @@ public final class Copies {
     journals.forEach((id, copies) -> copies.erase(request, id));
     comments.forEach(comment -> comment.erase(request));
     history().save(request.partnership(), pastReviews);
+    erasedItems.forEach(
+        (item, review) ->
+            new HistoryQuotations(request, List.of(review), Optional.of(item)).erase());
+    if (!ownHistory.isEmpty()) {
+      new HistoryQuotations(request, ownHistory, Optional.empty()).erase();
+      history().delete(request.partnership(), ownHistory.stream().map(PastReview::id).toList());
+    }
   }
 }

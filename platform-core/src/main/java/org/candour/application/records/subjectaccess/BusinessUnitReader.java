@@ -9,11 +9,11 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.VisibleHistory;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.application.work.search.SearchCandidates;
@@ -77,11 +77,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
           case CASE -> loadCase(id, stage);
           case MEETING -> loadMeeting(id);
           case HISTORY ->
-              read(request ->
-                      request
-                          .tx()
-                          .repository(HistoryRepository.class)
-                          .find(request.partnership(), id.key()))
+              read(request -> new VisibleHistory(request).find(id.key()))
                   .map(PastReviewRecords::of)
                   .orElseThrow(NoAccessException::new);
           case PERSON ->

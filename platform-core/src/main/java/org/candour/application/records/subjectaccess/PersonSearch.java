@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.VisibleHistory;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.notes.FormDraftRepository;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Excerpt;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Result;
@@ -61,8 +61,7 @@ record PersonSearch(
     List<Result> all = cases(minutesByCase, !people.isEmpty());
     all.sort(Comparator.comparing(result -> !result.aboutPerson()));
     reader
-        .read(
-            request -> request.tx().repository(HistoryRepository.class).all(request.partnership()))
+        .read(request -> new VisibleHistory(request).all())
         .forEach(review -> result(PastReviewRecords.of(review)).ifPresent(all::add));
     all.addAll(meetings);
     all.addAll(people);

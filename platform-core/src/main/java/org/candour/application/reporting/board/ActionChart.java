@@ -82,7 +82,7 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
         ("Completed actions are those of "
                 + year.label()
                 + ". "
-                + (actions.all().stream().anyMatch(row -> row.review().imported())
+                + (actions.all().stream().anyMatch(row -> row.action().orElseThrow().imported())
                     ? "Imported actions have the status that they were imported with. "
                     : "")
                 + own.note())

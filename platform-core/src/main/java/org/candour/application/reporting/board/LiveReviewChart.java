@@ -187,6 +187,9 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
 
   /** Returns the phases reached since the decision, each from the day that its step opened. */
   private List<Phase> phases(CountedRow row, Map<String, Assessment> cases) {
+    if (row.review().imported()) {
+      return List.of(new Phase("Phase not recorded", row.day()));
+    }
     List<Phase> phases = new ArrayList<>(List.of(new Phase(FIRST_PHASE, row.day())));
     Optional<ReviewStatus> review =
         Optional.ofNullable(cases.get(row.review().subject()))

@@ -27,7 +27,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.engine.tasks.Task;
 
@@ -166,7 +165,11 @@ final class WaitingItems {
     List<CountedRow> overdue =
         CountedRow.actions(
             seen, action -> action.due().filter(due -> action.isOverdue(summaries.day())));
-    long imported = overdue.stream().filter(row -> row.review().imported()).count();
+    long imported =
+        overdue.stream()
+            .filter(
+                row -> row.action().orElseThrow().imported() || !summaries.canOpen(row.review()))
+            .count();
     boolean partial = seen.size() < summaries.counted().size();
     String importedPath = request.caller().canReadHistory() ? "history?actions=open" : "overview";
     return overdue.stream()
@@ -191,9 +194,9 @@ final class WaitingItems {
   /** Returns whether the reader may open an action, live or imported, that is still open. */
   boolean hasOpenActions(boolean imported) {
     return summaries.counted().stream()
-        .filter(row -> row.imported() == imported && summaries.canOpen(row))
+        .filter(summaries::canOpen)
         .flatMap(row -> row.actions().stream())
-        .anyMatch(ActionSummary::isOpen);
+        .anyMatch(action -> action.isOpen() && action.imported() == imported);
   }
 
   List<BoardOverview.Item> changes() {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.learning.FindingRow;
 import org.candour.application.common.store.learning.LearningRepository;
@@ -35,8 +36,10 @@ public final class ThemeIndex {
     }
     for (PastReview past :
         request.tx().repository(HistoryRepository.class).withoutText(request.partnership())) {
-      add(past.id(), "", past.themes(), past.dates().learned());
-      past.items().forEach(item -> add(past.id(), "", item.themes(), past.dates().learned()));
+      String subject = past.continuedIn().map(LiveCase::id).orElse(past.id());
+      String review = past.continuedIn().isPresent() ? "review-1" : "";
+      add(subject, review, past.themes(), past.dates().learned());
+      past.items().forEach(item -> add(subject, review, item.themes(), past.dates().learned()));
     }
   }
 

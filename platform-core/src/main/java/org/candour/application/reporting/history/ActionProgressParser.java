@@ -6,16 +6,15 @@ import static org.candour.application.reporting.history.HistoryColumns.CHECKED;
 import static org.candour.application.reporting.history.HistoryColumns.DONE;
 import static org.candour.application.reporting.history.HistoryColumns.DUE;
 import static org.candour.application.reporting.history.HistoryColumns.EFFECT;
-import static org.candour.application.reporting.history.HistoryColumns.NONE;
 import static org.candour.application.reporting.history.HistoryColumns.NOTES;
 import static org.candour.application.reporting.history.HistoryColumns.STATUS;
 
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.FillColour;
 import org.candour.application.common.imports.ImportColumn;
@@ -26,37 +25,42 @@ import org.candour.engine.summary.ActionSummary.Status;
 
 /** Parses what a row of an action plan says about an action's owner, dates, status and effect. */
 final class ActionProgressParser {
-  /** The words that mean the same in every plan. A colour, "closed" and "on track" do not. */
-  private static final Map<String, Status> WORDS =
-      Map.of(
-          "complete", Status.REPORTED_DONE,
-          "completed", Status.REPORTED_DONE,
-          "done", Status.REPORTED_DONE,
-          "ongoing", Status.IN_PROGRESS,
-          "under way", Status.IN_PROGRESS,
-          "underway", Status.IN_PROGRESS,
-          "not yet started", Status.NOT_STARTED);
 
   private ActionProgressParser() {}
 
   /**
    * Parses a row.
    *
-   * @param byColour whether a fill colour gives the status even where the cell has text
+   * @param options the ids of the selected options
    */
-  static PastItem.Progress parse(HistoryCells cells, boolean byColour) {
+  static PastItem.Progress parse(HistoryCells cells, Set<String> options) {
     ImportRow row = cells.row();
     String likely = cells.byShortName(AGENCY, row.line(AGENCY));
-    String agency = cells.choice(AGENCY, likely.isEmpty() ? NONE : likely).orElse("");
+    String agency = cells.choice(AGENCY, likely.isEmpty() ? cells.none(AGENCY) : likely).orElse("");
+    boolean tracking = options.contains(HistoryTarget.TRACK);
+    if (tracking && !row.has(AGENCY)) {
+      agency =
+          row.valueInSheet(AGENCY, "", cells.none(AGENCY))
+              .filter(id -> !id.equals(cells.none(AGENCY)))
+              .orElse("");
+    }
     Optional<LocalDate> due = cells.day(DUE);
-    Optional<Status> given = status(cells, byColour);
+    Optional<Status> given =
+        status(cells, options.contains(HistoryTarget.BY_COLOUR))
+            .or(() -> unstated(cells, tracking));
     boolean finished = given.map(Status.REPORTED_DONE::equals).orElse(true);
     if (!finished) {
       cells.keep(DONE, row.line(DONE));
     }
+    if (due.isEmpty() && given.filter(Status::isOpen).isPresent()) {
+      due = cells.dueDay(DONE);
+      due.ifPresent(day -> row.guess(DONE, "The action is open, so this is read as its due date."));
+    }
     Optional<LocalDate> done = finished ? cells.pastDay(DONE) : Optional.empty();
     Optional<ImpactChecked.Result> effect =
-        cells.choice(EFFECT, NONE).flatMap(id -> constant(ImpactChecked.Result.values(), id));
+        cells
+            .choice(EFFECT, cells.none(EFFECT))
+            .flatMap(id -> constant(ImpactChecked.Result.values(), id));
     if (effect.isEmpty()) {
       cells.keep(CHECKED, row.line(CHECKED));
     }
@@ -74,12 +78,27 @@ final class ActionProgressParser {
     Status status =
         row.has(STATUS) || read.status() != Status.NOT_RECORDED ? read.status() : stored.status();
     return new PastItem.Progress(
-        row.has(AGENCY) ? read.agency() : stored.agency(),
+        row.has(AGENCY) || !read.agency().isEmpty() ? read.agency() : stored.agency(),
         status,
-        row.has(DUE) ? read.due() : stored.due(),
+        row.has(DUE) || read.due().isPresent() ? read.due() : stored.due(),
         (row.has(DONE) ? read.done() : stored.done()).filter(day -> status == Status.REPORTED_DONE),
         row.has(EFFECT) ? read.effect() : stored.effect(),
         row.has(CHECKED) ? read.checked() : stored.checked());
+  }
+
+  /**
+   * Without a status, an action is open if its completion is still to come, or the user says so.
+   */
+  private static Optional<Status> unstated(HistoryCells cells, boolean ask) {
+    if (cells.isFuture(DONE)) {
+      return Optional.of(Status.NOT_STARTED);
+    }
+    return ask && cells.row().line(DONE).isEmpty()
+        ? cells
+            .row()
+            .valueInSheet(STATUS, "", HistoryColumns.code(Status.NOT_RECORDED))
+            .flatMap(id -> constant(Status.values(), id))
+        : Optional.empty();
   }
 
   private static Optional<Status> status(HistoryCells cells, boolean byColour) {
@@ -95,9 +114,12 @@ final class ActionProgressParser {
     boolean hasWords = !ImportColumn.normaliseValue(wording).isEmpty();
     String text = colour.isEmpty() || (hasWords && !byColour) ? symbolic(wording) : colour;
     if (text.isEmpty()) {
+      text = StatusWords.openIn(row, DONE, NOTES).orElse("");
+    }
+    if (text.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Status> usual = Optional.ofNullable(WORDS.get(ImportColumn.normaliseValue(text)));
+    Optional<Status> usual = StatusWords.of(text);
     Optional<Status> status =
         row.valueInSheet(STATUS, text, usual.map(HistoryColumns::code).orElse(""))
             .flatMap(id -> constant(Status.values(), id));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.CellDate;
@@ -32,6 +33,13 @@ final class HistoryCells {
   private static final int MAX_YEARS_AHEAD = 20;
   private static final int MAX_NOTES = 20_000;
   private static final int MAX_SHEET_NAME = 60;
+
+  /** The columns in which a range of dates means its end. */
+  private static final Set<String> ENDINGS =
+      Set.of(HistoryColumns.DUE, HistoryColumns.DONE, HistoryColumns.ENDED);
+
+  private static final Pattern NO_END =
+      Pattern.compile("(?i)(from|since|after)\\b.*|.*\\b(onwards?|ongoing|present|to date)");
 
   private final ImportRow row;
   private final Context context;
@@ -167,7 +175,13 @@ final class HistoryCells {
     } else if (!names(column, value.get(), text)) {
       keep(column, text);
     }
-    return value.filter(id -> !id.equals(HistoryColumns.NONE));
+    return value.filter(id -> !id.equals(none(column)));
+  }
+
+  /** Returns the id of the column's value for a text that is only kept in the notes. */
+  String none(String column) {
+    List<ImportOption> values = context.column(column).values();
+    return values.get(values.size() - 1).id();
   }
 
   private boolean names(String column, String value, String text) {
@@ -214,10 +228,11 @@ final class HistoryCells {
     List<String> others = new ArrayList<>();
     for (String text : row.texts(HistoryColumns.THEMES)) {
       for (String name : themeNames(text)) {
-        Optional<String> theme = row.value(HistoryColumns.THEMES, name, HistoryColumns.NONE);
+        Optional<String> theme =
+            row.value(HistoryColumns.THEMES, name, none(HistoryColumns.THEMES));
         if (theme.isEmpty()) {
           unmatched(HistoryColumns.THEMES, name);
-        } else if (theme.get().equals(HistoryColumns.NONE)) {
+        } else if (theme.get().equals(none(HistoryColumns.THEMES))) {
           others.add(name);
         } else {
           themes.add(theme.get());
@@ -271,14 +286,47 @@ final class HistoryCells {
    * such as "ongoing" and a year alone are never turned into a date.
    */
   Optional<LocalDate> day(String column) {
+    return day(column, column.equals(HistoryColumns.DUE));
+  }
+
+  /** Returns the day in a cell that gives a target, whatever its heading says. */
+  Optional<LocalDate> dueDay(String column) {
+    return day(column, true);
+  }
+
+  /** Returns whether a cell gives a date that has not yet come. */
+  boolean isFuture(String column) {
+    try {
+      return parser(true)
+          .parse(dateText(row, column))
+          .end()
+          .knownDay()
+          .filter(days -> days.first().isAfter(context.dates().today()))
+          .isPresent();
+    } catch (CellDateParser.InvalidDateException notADate) {
+      return false;
+    }
+  }
+
+  /** A target's two-digit year may be in the future. */
+  private CellDateParser parser(boolean due) {
+    CellDateParser dates = context.dates();
+    return due
+        ? new CellDateParser(dates.today().plusYears(MAX_YEARS_AHEAD), dates.monthFirst())
+        : dates;
+  }
+
+  private Optional<LocalDate> day(String column, boolean due) {
     String text = dateText(row, column);
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    Optional<CellDate> whole = parse(text);
-    Optional<CellDate> date = whole.or(() -> firstLine(row.text(column)));
+    Optional<CellDate> whole = parse(text, due);
+    Optional<CellDate> date = whole.or(() -> firstLine(row.text(column), due));
+    boolean ending = ENDINGS.contains(column);
     Optional<PartialDate> days =
-        date.flatMap(found -> found.value().knownDay())
+        date.filter(found -> !ending || !NO_END.matcher(found.qualifier()).matches())
+            .flatMap(found -> (ending ? found.end() : found.value()).knownDay())
             .filter(span -> span.first().getMonth() == span.last().getMonth());
     if (date.isEmpty() || days.isEmpty()) {
       keep(column, row.line(column));
@@ -290,7 +338,7 @@ final class HistoryCells {
       }
       return Optional.empty();
     }
-    LocalDate day = column.equals(HistoryColumns.DUE) ? days.get().last() : days.get().first();
+    LocalDate day = due ? days.get().last() : days.get().first();
     if (!days.get().first().equals(days.get().last()) || !date.get().qualifier().isEmpty()) {
       approximate.add(column);
       row.guess(column, quote(row.line(column)) + " is counted as " + LondonTime.format(day) + ".");
@@ -333,16 +381,16 @@ final class HistoryCells {
   }
 
   /** Reads a date that has progress written below it. With a second date, neither is certain. */
-  private Optional<CellDate> firstLine(String text) {
+  private Optional<CellDate> firstLine(String text, boolean due) {
     List<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-    return lines.size() > 1 && lines.stream().skip(1).allMatch(line -> parse(line).isEmpty())
-        ? parse(lines.get(0))
+    return lines.size() > 1 && lines.stream().skip(1).allMatch(line -> parse(line, due).isEmpty())
+        ? parse(lines.get(0), due)
         : Optional.empty();
   }
 
-  private Optional<CellDate> parse(String text) {
+  private Optional<CellDate> parse(String text, boolean due) {
     try {
-      return Optional.of(context.dates().parse(text));
+      return Optional.of(parser(due).parse(text));
     } catch (CellDateParser.InvalidDateException notADate) {
       Order order = CellDateParser.order(text);
       if (order == (context.dates().monthFirst() ? Order.DAY_FIRST : Order.MONTH_FIRST)) {

@@ -1,5 +1,6 @@
 package org.candour.application.reporting.history;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,8 @@ import org.candour.engine.summary.ActionSummary;
 /**
  * The columns into which history is imported, with the headings that partnerships use for them.
  *
- * @param reviews the past reviews, to which a finding, recommendation or action can belong
+ * @param reviews the past reviews and other holders to which a finding, recommendation or action
+ *     can belong
  */
 record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> reviews) {
   static final String REFERENCE = "reference";
@@ -51,8 +53,8 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
   static final String EFFECT = "effect";
   static final String CHECKED = "checked";
 
-  /** The value for a text that is kept in the notes and otherwise not used. */
-  static final String NONE = "none";
+  /** The label of {@link #AGENCY}, under which an owner's own words are kept in the notes. */
+  static final String AGENCY_LABEL = "Agency";
 
   /** Returns an enum constant's id as a value. */
   static String code(Enum<?> constant) {
@@ -128,6 +130,15 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
             "sign off, sign off date, report signed off, date approved"),
         column(PUBLISHED, "Date published", "publication date, date of publication, publication"),
         column(ENDED, "Date closed", "closed, end date, date ended, date completed, completed"),
+        choice(
+            STATUS,
+            "Status",
+            "state, stage, current stage, open closed, *status",
+            withNone(
+                "Go by the dates",
+                Stream.of(
+                    new ImportOption(code(PastReview.State.UNFINISHED), "Under way"),
+                    new ImportOption(code(PastReview.State.FINISHED), "Finished")))),
         themes(),
         notes());
   }
@@ -145,11 +156,11 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
                 "actions, action to take, action required, actions required, agreed action, agreed actions, action to be taken, key actions, task, what we will do")),
         choice(
             AGENCY,
-            "Agency",
+            AGENCY_LABEL,
             "lead agency, agencies, agencies concerned, responsible agency, owner, action owner, lead, responsible, who, by whom",
             withNone(
                 "Several agencies, or another",
-                framework.policyAgencies().stream()
+                framework.agencies().values().stream()
                     .map(agency -> new ImportOption(agency.id(), agency.name())))),
         column(
             DUE,
@@ -205,6 +216,7 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
                     new ImportOption(
                         review.id(),
                         review.reference()
+                            + review.continuedIn().map(live -> " (case)").orElse("")
                             + (review.title().isEmpty()
                                 ? ""
                                 : ": " + ImportRow.excerpt(review.title()))))
@@ -250,8 +262,12 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
         List.of());
   }
 
+  /** Adds a last value that means none of them. No id in a policy can have a colon. */
   private static List<ImportOption> withNone(String label, Stream<ImportOption> values) {
-    return Stream.concat(values, Stream.of(new ImportOption(NONE, label))).toList();
+    List<ImportOption> all = new ArrayList<>(values.toList());
+    boolean taken = all.stream().anyMatch(value -> value.id().equals("none"));
+    all.add(new ImportOption(taken ? "not:given" : "none", label));
+    return all;
   }
 
   private static ImportColumn column(String id, String label, String aliases) {

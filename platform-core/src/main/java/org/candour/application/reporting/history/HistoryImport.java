@@ -1,7 +1,9 @@
 package org.candour.application.reporting.history;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
@@ -24,7 +26,8 @@ import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
 
 /**
- * Imports one file of history in one transaction. It creates no case, task or email.
+ * Imports one file of history in one transaction. It creates tasks and emails only if the user
+ * chooses to.
  *
  * @param version the history's version when the target was read
  */
@@ -39,12 +42,25 @@ record HistoryImport(
   }
 
   @Override
+  public ImportChoices suggestedChoices() {
+    return target.contents() == HistoryContents.ACTIONS
+        ? new ImportChoices(Map.of(), Map.of(), Set.of(HistoryTarget.TRACK))
+        : ImportChoices.NONE;
+  }
+
+  @Override
   public ImportPreview<HistoryChange> preview(TableFile file, ImportChoices choices) {
     return imports().preview(file, target, choices);
   }
 
   @Override
   public Outcome<ImportResult> confirm(TableFile file, ImportChoices choices) {
+    return confirm(file, choices, Optional.empty());
+  }
+
+  @Override
+  public Outcome<ImportResult> confirm(
+      TableFile file, ImportChoices choices, Optional<String> matchReason) {
     ImportPreview<HistoryChange> preview = preview(file, choices);
     if (!preview.canSave()) {
       return new Outcome.Done<>(ImportResult.unsaved(preview));
@@ -54,7 +70,7 @@ record HistoryImport(
             user,
             "",
             new HistoryCommand.ImportHistory(preview.taken().size()),
-            CommandOptions.now(),
+            CommandOptions.now().confirmingMatches(matchReason.orElse("")),
             context -> {
               save(context, preview.parsedRows());
               return new ImportResult(preview, true, List.of());
@@ -81,7 +97,15 @@ record HistoryImport(
                   "The history changed while this file was being read, so nothing was saved.")
               .withRemedy("Check the preview, then save again."));
     }
-    context.tx().repository(HistoryRepository.class).save(context.partnership(), reviews);
+    List<PastReview> tracked =
+        new ActionTracker(context)
+            .track(
+                reviews,
+                changes.stream()
+                    .flatMap(change -> change.toTrack().stream())
+                    .map(HistoryCommand.TrackImportedActions.Selected::new)
+                    .toList());
+    context.tx().repository(HistoryRepository.class).save(context.partnership(), tracked);
   }
 
   private ImportService imports() {

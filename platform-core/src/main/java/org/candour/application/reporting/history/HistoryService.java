@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandContext;
@@ -19,11 +21,13 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.VisibleHistory;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.records.copies.Copy;
@@ -38,6 +42,9 @@ import org.candour.domain.time.LondonTime;
  * For anyone else, every result is empty.
  */
 public record HistoryService(CommandRunner runner, QueryRunner queries) {
+  /** The most imported actions that one request makes ordinary actions. */
+  public static final int MAX_TRACKED = 200;
+
   private static final int PAGE_SIZE = 50;
 
   public static boolean canImport(Caller caller) {
@@ -63,13 +70,17 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   private static HistoryTarget target(RequestContext request, HistoryContents contents) {
     AccessScope scope =
         new AccessScope(request.person(), true, Set.of(), LondonTime.dayOf(request.now()));
+    List<PastReview> stored = repository(request).all(request.partnership());
+    List<PastReview> visible = new VisibleHistory(request).among(stored);
+    List<CaseRow> cases = request.tx().cases().accessibleTo(request.partnership(), scope);
     return new HistoryTarget(
         contents,
         HistoryNames.of(request),
-        repository(request).all(request.partnership()),
-        request.tx().cases().accessibleTo(request.partnership(), scope).stream()
-            .map(CaseRow::reference)
-            .collect(Collectors.toSet()),
+        stored,
+        contents == HistoryContents.ACTIONS
+            ? PlanHolders.of(visible, cases, LondonTime.dayOf(request.now()))
+            : visible,
+        cases.stream().map(CaseRow::reference).collect(Collectors.toSet()),
         request.now());
   }
 
@@ -86,10 +97,11 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         request ->
             Optional.of(
                 ListRows.Page.of(
-                    repository(request).all(request.partnership()).stream()
-                        .map(review -> PastReviewView.of(request, review))
-                        .filter(view -> !onlyDue || view.isDueForDisposal())
-                        .toList(),
+                    new VisibleHistory(request)
+                        .all().stream()
+                            .map(review -> PastReviewView.of(request, review))
+                            .filter(view -> !onlyDue || view.isDueForDisposal())
+                            .toList(),
                     number,
                     PAGE_SIZE)));
   }
@@ -101,9 +113,76 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         "Imported history",
         request ->
             Optional.of(
-                repository(request).all(request.partnership()).stream()
-                    .filter(review -> !review.openActions().isEmpty())
-                    .toList()));
+                new VisibleHistory(request)
+                    .all().stream().filter(review -> !review.openActions().isEmpty()).toList()));
+  }
+
+  /** Counts the open imported actions that no one has as a task. */
+  public int countOpenActions(TenantUser user) {
+    return queries
+        .read(
+            user,
+            request ->
+                canRead(request)
+                    ? new VisibleHistory(request)
+                        .withoutText().stream()
+                            .mapToInt(review -> review.openActions().size())
+                            .sum()
+                    : 0)
+        .orElse(0);
+  }
+
+  /** Returns whether a saved import could not give some of its open actions to an owner. */
+  public static boolean leftOpenActions(ImportResult result) {
+    return result.preview().selectedOptions().contains(HistoryTarget.TRACK)
+        && result.preview().parsedRows().stream()
+            .anyMatch(
+                row ->
+                    row instanceof HistoryChange change
+                        && change.after().openActions().stream()
+                            .anyMatch(action -> !action.progress().hasOwnerAndDueDate()));
+  }
+
+  /** Returns whether a saved import gave any action to its owner. */
+  public static boolean trackedActions(ImportResult result) {
+    return result.preview().parsedRows().stream()
+        .anyMatch(row -> row instanceof HistoryChange change && !change.toTrack().isEmpty());
+  }
+
+  /** Makes open imported actions ordinary actions, and returns how many. */
+  public Outcome<Integer> track(
+      TenantUser user, HistoryCommand.TrackImportedActions command, CommandOptions options) {
+    return write(user, command, options, context -> track(context, command));
+  }
+
+  private static int track(CommandContext context, HistoryCommand.TrackImportedActions command) {
+    Set<String> ids =
+        command.actions().stream()
+            .map(HistoryCommand.TrackImportedActions.Selected::item)
+            .collect(Collectors.toSet());
+    if (ids.isEmpty() || ids.size() > MAX_TRACKED) {
+      throw RollbackException.refused(
+          Reason.input(
+              "actions", ids.isEmpty() ? "Select at least one action." : ActionTracker.TOO_MANY));
+    }
+    PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
+    ToLongFunction<PastReview> selected =
+        review -> review.openActions().stream().map(PastItem::id).filter(ids::contains).count();
+    List<PastReview> reviews =
+        new VisibleHistory(context.request())
+            .all().stream().filter(review -> selected.applyAsLong(review) > 0).toList();
+    if (reviews.stream().mapToLong(selected).sum() < ids.size()) {
+      throw RollbackException.refused(
+          Reason.integrity("actions", "One of these is no longer an open imported action.")
+              .withRemedy("Its owner may already have it. Check the list and try again."));
+    }
+    append(
+        context,
+        journal,
+        new HistoryEvent.HistoryImported(reviews.stream().map(PastReview::id).toList(), 0));
+    repository(context.request())
+        .save(context.partnership(), new ActionTracker(context).track(reviews, command.actions()));
+    return ids.size();
   }
 
   /** Counts the past reviews whose retention period has ended. */
@@ -113,9 +192,10 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             user,
             request ->
                 canRead(request)
-                    ? repository(request).withoutText(request.partnership()).stream()
-                        .filter(review -> PastReviewView.of(request, review).isDueForDisposal())
-                        .count()
+                    ? new VisibleHistory(request)
+                        .withoutText().stream()
+                            .filter(review -> PastReviewView.of(request, review).isDueForDisposal())
+                            .count()
                     : 0L)
         .orElse(0L);
   }
@@ -125,9 +205,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         user,
         "Past review " + id,
         request ->
-            repository(request)
-                .find(request.partnership(), id)
-                .map(review -> PastReviewView.of(request, review)));
+            new VisibleHistory(request).find(id).map(review -> PastReviewView.of(request, review)));
   }
 
   /** Runs a query, and records what it shows in the partnership's own access log. */
@@ -166,11 +244,9 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
           if (!request.caller().canManageHistory()) {
             return Optional.empty();
           }
-          HistoryRepository repository = repository(request);
+          VisibleHistory history = new VisibleHistory(request);
           List<PastReview> reviews =
-              review
-                  .map(id -> repository.find(request.partnership(), id).stream().toList())
-                  .orElseGet(() -> repository.all(request.partnership()));
+              review.map(id -> history.find(id).stream().toList()).orElseGet(history::all);
           return Optional.of(new HistoryQuotations(request, reviews, item).listed());
         });
   }
@@ -187,12 +263,12 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
     return write(user, command, options, context -> removeAll(context, command));
   }
 
-  /** Runs a removal, whose result is the number of past reviews concerned. */
+  /** Runs a change, whose result is the number of past reviews or actions concerned. */
   private Outcome<Integer> write(
       TenantUser user,
       HistoryCommand command,
       CommandOptions options,
-      Function<CommandContext, Integer> removal) {
+      Function<CommandContext, Integer> change) {
     return runner.write(
         user,
         command,
@@ -202,7 +278,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
           if (!context.caller().canManageHistory()) {
             throw notFound();
           }
-          int reviews = removal.apply(context);
+          int reviews = change.apply(context);
           return new CommandRunner.Written<>(reviews, Integer.toString(reviews));
         },
         reviews -> Optional.of(Integer.valueOf(reviews)));
@@ -212,8 +288,8 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
     HistoryRepository repository = repository(context.request());
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     PastReview review =
-        repository
-            .find(context.partnership(), command.review())
+        new VisibleHistory(context.request())
+            .find(command.review())
             .filter(found -> command.item().map(id -> found.item(id).isPresent()).orElse(true))
             .orElseThrow(HistoryService::notFound);
     recordRemoval(context, journal, List.of(review), command.item(), command.reason());
@@ -228,7 +304,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   private static int removeAll(CommandContext context, HistoryCommand.RemoveAllHistory command) {
     HistoryRepository repository = repository(context.request());
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
-    List<PastReview> reviews = repository.all(context.partnership());
+    List<PastReview> reviews = new VisibleHistory(context.request()).all();
     List<String> ids = reviews.stream().map(PastReview::id).toList();
     if (ids.isEmpty() || ids.size() != command.reviews()) {
       String message =

@@ -18,18 +18,23 @@ import org.candour.domain.time.LondonTime;
  * A partnership's history as the target of an import.
  *
  * @param stored the past reviews that it already has
+ * @param holders what the caller can add items to
  * @param cases the references of its live cases
  */
 record HistoryTarget(
     HistoryContents contents,
     HistoryNames names,
     List<PastReview> stored,
+    List<PastReview> holders,
     Set<String> cases,
     Instant now)
     implements ImportTarget<HistoryChange> {
   static final String MONTH_FIRST = "month-first";
   static final String BY_COLOUR = "status-by-colour";
   static final String SPLIT_LINES = "action-per-line";
+  static final String TRACK = "track-actions";
+  static final String KEEP = "keep-earlier";
+  static final String REPLACE = "replace-reviews";
   private static final int MAX_ROWS = 5_000;
 
   /** Returns a reference in a form that ignores case, spacing, punctuation and leading zeros. */
@@ -66,19 +71,31 @@ record HistoryTarget(
   }
 
   HistoryColumns historyColumns() {
-    return new HistoryColumns(names.framework(), names.allThemes(), stored);
+    return new HistoryColumns(names.framework(), names.allThemes(), holders);
   }
 
   @Override
   public List<ImportOption> options() {
     ImportOption monthFirst = new ImportOption(MONTH_FIRST, "Dates have the month first");
-    return contents == HistoryContents.ACTIONS
-        ? List.of(
-            monthFirst,
-            new ImportOption(
-                BY_COLOUR, "Take the status from the fill colour, even where a cell has text"),
-            new ImportOption(SPLIT_LINES, "Each line in a cell is a separate action"))
-        : List.of(monthFirst);
+    ImportOption keep =
+        new ImportOption(KEEP, "Add reworded rows as new ones, and keep the earlier wording too");
+    return switch (contents) {
+      case REVIEWS ->
+          List.of(
+              monthFirst,
+              new ImportOption(REPLACE, "Replace earlier reviews that have the same reference"));
+      case FINDINGS, RECOMMENDATIONS -> List.of(monthFirst, keep);
+      case ACTIONS ->
+          List.of(
+              new ImportOption(
+                  TRACK,
+                  "Give open actions to their owners, with tasks and reminders. Owners will read each action, so check that it names no one"),
+              monthFirst,
+              new ImportOption(
+                  BY_COLOUR, "Take the status from the fill colour, even where a cell has text"),
+              new ImportOption(SPLIT_LINES, "Each line in a cell is a separate action"),
+              keep);
+    };
   }
 
   @Override
@@ -103,7 +120,7 @@ record HistoryTarget(
   public RowParser<HistoryChange> parser(Set<String> options) {
     // Each parser indexes the whole history, so only the one that is needed is created.
     if (contents == HistoryContents.REVIEWS) {
-      return parser(options, new PastReviewParser(this)::parse, () -> {});
+      return parser(options, new PastReviewParser(this, options)::parse, () -> {});
     }
     PastItemParser items = new PastItemParser(this, options);
     return parser(options, items::parse, items::startSheet);
@@ -131,9 +148,13 @@ record HistoryTarget(
 
       @Override
       public Optional<String> problem(List<HistoryChange> taken) {
-        if (contents != HistoryContents.REVIEWS && stored.isEmpty()) {
+        if (contents != HistoryContents.REVIEWS && holders.isEmpty()) {
           return Optional.of(
               "Import your past reviews first, so that each row can be linked to one.");
+        }
+        if (taken.stream().mapToInt(change -> change.toTrack().size()).sum()
+            > HistoryService.MAX_TRACKED) {
+          return Optional.of(ActionTracker.TOO_MANY + " Split the file, or clear that option.");
         }
         return taken.size() > MAX_ROWS
             ? Optional.of(

@@ -20,25 +20,32 @@ import org.candour.application.common.store.history.PastReview;
  * so that importing a file twice adds nothing.
  */
 final class PastItemMerger {
-  /** The share of words that a reworded item must keep to be recognised by its row. */
+  /** The share of words that a reworded item must keep to be recognised. */
   private static final double SHARED_WORDS = 0.6;
 
   private final Instant now;
+  private final boolean rewords;
   private final Map<String, PastReview> reviews = new HashMap<>();
 
   /** The items that earlier rows of this file have added or matched. */
   private final Set<String> claimed = new HashSet<>();
 
-  /** What identifies the item in a row. */
+  /**
+   * What identifies the item in a row.
+   *
+   * @param owner the words of an owner that is not one agency
+   */
   record Identity(
       PastItem.Kind kind,
       String number,
       String parent,
       String text,
       String agency,
+      String owner,
       String source) {}
 
-  PastItemMerger(List<PastReview> stored, Instant now) {
+  PastItemMerger(List<PastReview> stored, Instant now, boolean rewords) {
+    this.rewords = rewords;
     this.now = now;
     stored.forEach(review -> reviews.put(review.id(), review));
   }
@@ -55,34 +62,64 @@ final class PastItemMerger {
 
   /**
    * Returns the stored item that a row is about, or else a blank new one. It is found by its
-   * wording, then by its number, then as a rewording of what the same row said before.
+   * wording, or as a small rewording with the same number or row. Every plan numbers from 1, so a
+   * number alone identifies nothing.
    */
   PastItem find(String review, Identity wanted) {
     List<PastItem> free =
         review(review).items(wanted.kind()).stream()
             .filter(item -> !claimed.contains(item.id()))
             .toList();
-    Predicate<PastItem> sameOwner =
-        item ->
-            item.progress().agency().isEmpty()
-                || wanted.agency().isEmpty()
-                || item.progress().agency().equals(wanted.agency());
     List<Predicate<PastItem>> rules =
         List.of(
             item -> hasWording(item, wanted) && item.progress().agency().equals(wanted.agency()),
-            item -> hasWording(item, wanted) && sameOwner.test(item),
-            item ->
-                !wanted.number().isEmpty()
-                    && hasNumber(item, wanted.number())
-                    && hasParent(item, wanted),
-            item ->
-                item.source().equals(wanted.source())
-                    && sameOwner.test(item)
-                    && isSimilar(item.text(), wanted.text()));
+            item -> hasWording(item, wanted),
+            item -> rewords && hasPlace(item, wanted) && isSimilar(item.text(), wanted.text()));
     return rules.stream()
         .flatMap(rule -> free.stream().filter(rule))
+        .filter(item -> mayHaveOwner(item, wanted))
         .findFirst()
         .orElseGet(() -> blank(wanted.kind()));
+  }
+
+  /** Returns the recommendations with a number: this file's if it has any, or else all. */
+  List<PastItem> numbered(String review, String number) {
+    List<PastItem> all =
+        review(review).items(PastItem.Kind.RECOMMENDATION).stream()
+            .filter(item -> hasNumber(item, number))
+            .toList();
+    List<PastItem> own = all.stream().filter(item -> claimed.contains(item.id())).toList();
+    return own.isEmpty() ? all : List.of(own.get(own.size() - 1));
+  }
+
+  private static boolean hasPlace(PastItem item, Identity wanted) {
+    return item.source().equals(wanted.source())
+        || (!wanted.number().isEmpty()
+            && hasNumber(item, wanted.number())
+            && hasParent(item, wanted));
+  }
+
+  /** Two schools can be matched to one agency, so an owner's own words are compared first. */
+  private static boolean mayHaveOwner(PastItem item, Identity wanted) {
+    String agency = item.progress().agency();
+    String words = ownerIn(item.notes());
+    if (!words.isEmpty() && !wanted.owner().isEmpty()) {
+      return HistoryTarget.key(words).equals(HistoryTarget.key(wanted.owner()));
+    }
+    return (agency + words).isEmpty()
+        || (wanted.agency() + wanted.owner()).isEmpty()
+        || agency.equals(wanted.agency());
+  }
+
+  /** Returns the owner as a file gave it, if that was not an agency's name. */
+  static String ownerIn(String notes) {
+    String label = HistoryColumns.AGENCY_LABEL + ": ";
+    return notes
+        .lines()
+        .filter(line -> line.startsWith(label))
+        .map(line -> line.substring(label.length()))
+        .findFirst()
+        .orElse("");
   }
 
   private PastItem blank(PastItem.Kind kind) {
@@ -90,7 +127,7 @@ final class PastItemMerger {
         Ids.next(now), kind, "", "", "", List.of(), false, PastItem.Progress.NONE, "", "");
   }
 
-  static boolean hasNumber(PastItem item, String number) {
+  private static boolean hasNumber(PastItem item, String number) {
     return HistoryTarget.key(item.number()).equals(HistoryTarget.key(number));
   }
 
@@ -133,14 +170,18 @@ final class PastItemMerger {
                 b.notes()));
   }
 
-  /** Adds or replaces an item, and returns whether that changed anything. */
+  /**
+   * Adds or replaces an item, and returns whether that changed anything. One that is tracked stays
+   * as it is.
+   */
   boolean put(String review, PastItem item) {
     claimed.add(item.id());
     List<PastItem> items = new ArrayList<>(review(review).items());
     int position = items.stream().map(PastItem::id).toList().indexOf(item.id());
     if (position < 0) {
       items.add(item);
-    } else if (haveSameContent(items.get(position), item)) {
+    } else if (items.get(position).tracked().isPresent()
+        || haveSameContent(items.get(position), item)) {
       return false;
     } else {
       items.set(position, item);

@@ -5,7 +5,6 @@ import static org.candour.application.reporting.history.HistoryColumns.ACTION_NU
 import static org.candour.application.reporting.history.HistoryColumns.FINDING;
 import static org.candour.application.reporting.history.HistoryColumns.FINDING_NUMBER;
 import static org.candour.application.reporting.history.HistoryColumns.GOOD_PRACTICE;
-import static org.candour.application.reporting.history.HistoryColumns.NONE;
 import static org.candour.application.reporting.history.HistoryColumns.RECOMMENDATION;
 import static org.candour.application.reporting.history.HistoryColumns.RECOMMENDATION_NUMBER;
 import static org.candour.application.reporting.history.HistoryColumns.REVIEW;
@@ -28,6 +27,7 @@ import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.PastItemMerger.Identity;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.ActionSummary;
 
 /**
  * Parses rows of findings, recommendations or actions. A blank review or recommendation continues
@@ -60,16 +60,22 @@ final class PastItemParser {
     this.target = target;
     this.options = options;
     this.names = target.names();
-    this.merger = new PastItemMerger(target.stored(), target.now());
+    this.merger =
+        new PastItemMerger(target.holders(), target.now(), !options.contains(HistoryTarget.KEEP));
     // A title that two reviews share names neither, and a reference comes before any title.
     target
-        .stored()
+        .holders()
         .forEach(
             review ->
                 reviewsByKey.merge(HistoryTarget.key(review.title()), review.id(), (a, b) -> ""));
     target
-        .stored()
+        .holders()
         .forEach(review -> reviewsByKey.put(HistoryTarget.key(review.reference()), review.id()));
+    for (PastReview review : target.holders()) {
+      review
+          .continuedIn()
+          .ifPresent(live -> reviewsByKey.put(HistoryTarget.key(live.reference()), review.id()));
+    }
     reviewsByKey.remove("");
     reviewsByKey.values().removeIf(String::isEmpty);
   }
@@ -82,7 +88,7 @@ final class PastItemParser {
 
   Optional<HistoryChange> parse(HistoryCells cells) {
     ImportRow row = cells.row();
-    Optional<String> heading = heading(row);
+    Optional<String> heading = heading(cells);
     if (heading.isPresent()) {
       return row.reject(heading.get());
     }
@@ -103,7 +109,8 @@ final class PastItemParser {
   }
 
   /** Returns why the row is left out, if it only names a review or a theme for the rows below. */
-  private Optional<String> heading(ImportRow row) {
+  private Optional<String> heading(HistoryCells cells) {
+    ImportRow row = cells.row();
     String column = row.onlyColumn().orElse("");
     String text = row.line(column);
     if (column.equals(REVIEW) && reviewsByKey.containsKey(HistoryTarget.key(text))) {
@@ -118,8 +125,11 @@ final class PastItemParser {
     }
     headingThemes =
         row
-            .value(THEMES, text.replaceFirst("(?i)^theme\\s*\\d*\\s*[:.–-]\\s*", ""), NONE)
-            .filter(id -> !id.equals(NONE))
+            .value(
+                THEMES,
+                text.replaceFirst("(?i)^theme\\s*\\d*\\s*[:.–-]\\s*", ""),
+                cells.none(THEMES))
+            .filter(id -> !id.equals(cells.none(THEMES)))
             .stream()
             .toList();
     above = Recommendation.NONE;
@@ -151,7 +161,7 @@ final class PastItemParser {
             REVIEW,
             text,
             text.isEmpty()
-                ? reviewsByKey.getOrDefault(HistoryTarget.key(row.sheetName()), "")
+                ? reviewsByKey.getOrDefault(HistoryTarget.key(row.sheetName()), unnamed())
                 : "");
     if (chosen.isEmpty() && text.isEmpty()) {
       cells.unmatched(REVIEW, text);
@@ -159,9 +169,20 @@ final class PastItemParser {
       row.reject(
           REVIEW,
           ImportRow.quote(text)
-              + " is not a past review. Import that review first, or select it under “Match the values”.");
+              + " is not a past review. Import that review first, or select one under “Match the values”.");
+    } else if (chosen.get().equals(PlanHolders.NO_REVIEW)) {
+      cells.keep(REVIEW, text);
+      row.note("It is linked to no review. To link it, select one under “Match the values”.");
     }
     return chosen;
+  }
+
+  /** Returns the holder to suggest for rows that name no review; empty if the user must choose. */
+  private String unnamed() {
+    return target.contents() == HistoryContents.ACTIONS
+            && (options.contains(HistoryTarget.TRACK) || target.holders().size() == 1)
+        ? PlanHolders.NO_REVIEW
+        : "";
   }
 
   /** Returns the row's themes with those of its heading; empty if its sheet gives none. */
@@ -180,7 +201,7 @@ final class PastItemParser {
       return row.reject("It has no " + column + ".");
     }
     String number = cells.limited(numberColumn, row.line(numberColumn), MAX_NUMBER);
-    Identity identity = new Identity(kind, number, "", text, "", cells.source());
+    Identity identity = new Identity(kind, number, "", text, "", "", cells.source());
     Optional<PastItem> repeated = merger.repeated(review, identity).findFirst();
     if (repeated.isPresent()) {
       return row.reject("The same as an earlier row for this review.");
@@ -206,7 +227,7 @@ final class PastItemParser {
       shown.add(item.goodPractice() ? "Yes" : "No");
     }
     shown.add(String.join(", ", names.themes(item.themes())));
-    return change(row, review, save(row, review, old, item), shown);
+    return change(row, review, save(row, review, old, item), shown, List.of());
   }
 
   private static boolean isGoodPractice(HistoryCells cells) {
@@ -235,9 +256,7 @@ final class PastItemParser {
     String number = cells.limited(ACTION_NUMBER, row.line(ACTION_NUMBER), MAX_NUMBER);
     Optional<List<String>> themes = themes(cells);
     PastItem.Progress progress =
-        texts.isEmpty()
-            ? PastItem.Progress.NONE
-            : ActionProgressParser.parse(cells, options.contains(HistoryTarget.BY_COLOUR));
+        texts.isEmpty() ? PastItem.Progress.NONE : ActionProgressParser.parse(cells, options);
     if (texts.isEmpty()) {
       Stream.of(
               HistoryColumns.AGENCY,
@@ -255,6 +274,8 @@ final class PastItemParser {
     Set<String> changes = new TreeSet<>();
     String parent =
         saveRecommendation(cells, recommendation, themes, texts.isEmpty() ? notes : "", changes);
+    List<String> toTrack = new ArrayList<>();
+    boolean tracked = false;
     for (String text : texts) {
       Identity identity =
           new Identity(
@@ -263,8 +284,10 @@ final class PastItemParser {
               parent,
               text,
               progress.agency(),
+              PastItemMerger.ownerIn(notes),
               cells.source());
       PastItem old = merger.find(review, identity);
+      tracked |= old.tracked().isPresent();
       PastItem action =
           new PastItem(
               old.id(),
@@ -281,19 +304,52 @@ final class PastItemParser {
           .repeated(review, identity)
           .noneMatch(earlier -> PastItemMerger.haveSameContent(earlier, action))) {
         save(row, review, old, action).ifPresent(changes::add);
+        if (old.tracked().isEmpty() && becomesTask(row, action)) {
+          toTrack.add(action.id());
+          changes.add(HistoryChange.TRACKED);
+        }
       }
+    }
+    if (tracked) {
+      String message = "Its owner already has this as a task, so it is updated under Actions.";
+      if (changes.isEmpty()) {
+        return row.reject(message);
+      }
+      row.note(message);
     }
     return change(
         row,
         review,
-        changes.stream().findFirst(),
+        changes.stream()
+            .findFirst()
+            .map(
+                first ->
+                    toTrack.isEmpty() || changes.size() == 1 ? first : first + ", with a task"),
         List.of(
             ImportRow.excerpt(recommendation.text()),
             String.join("\n", texts),
             names.agency(progress.agency()),
             progress.due().map(LondonTime::format).orElse(""),
             texts.isEmpty() ? "" : progress.status().label(),
-            progress.effect().map(ActionPlanEvent.ImpactChecked.Result::label).orElse("")));
+            progress.effect().map(ActionPlanEvent.ImpactChecked.Result::label).orElse("")),
+        toTrack);
+  }
+
+  /**
+   * Returns whether an action becomes an ordinary one, and tells the user why an open one does not.
+   */
+  private boolean becomesTask(ImportRow row, PastItem action) {
+    PastItem.Progress progress = action.progress();
+    if (!options.contains(HistoryTarget.TRACK)) {
+      return false;
+    }
+    if (progress.status() == ActionSummary.Status.NOT_RECORDED) {
+      row.note(
+          "It has no status, so no one gets a task. If it is open, say so under “Match the values”.");
+    } else if (progress.status().isOpen() && !progress.hasOwnerAndDueDate()) {
+      row.note("A task needs one agency and a due date. You can add what is missing after saving.");
+    }
+    return progress.status().isOpen() && progress.hasOwnerAndDueDate();
   }
 
   private List<String> actionTexts(HistoryCells cells) {
@@ -312,15 +368,15 @@ final class PastItemParser {
     String number =
         cells.limited(RECOMMENDATION_NUMBER, row.line(RECOMMENDATION_NUMBER), MAX_NUMBER);
     if (text.isEmpty() && !number.isEmpty()) {
-      Optional<PastItem> numbered =
-          merger.review(review).items(Kind.RECOMMENDATION).stream()
-              .filter(item -> PastItemMerger.hasNumber(item, number))
-              .findFirst();
+      List<PastItem> found = merger.numbered(review, number);
+      Optional<PastItem> numbered = found.stream().findFirst().filter(only -> found.size() == 1);
       if (numbered.isEmpty()) {
         cells.keep(RECOMMENDATION_NUMBER, number);
         row.guess(
             RECOMMENDATION_NUMBER,
-            "The review has no recommendation with this number, so the action answers none.");
+            "The review has "
+                + (found.isEmpty() ? "no" : "more than one")
+                + " recommendation with this number, so the action answers none.");
       }
       above =
           new Recommendation(
@@ -346,7 +402,7 @@ final class PastItemParser {
       return "";
     }
     Identity identity =
-        new Identity(Kind.RECOMMENDATION, given.number(), "", given.text(), "", cells.source());
+        new Identity(Kind.RECOMMENDATION, given.number(), "", given.text(), "", "", cells.source());
     Optional<PastItem> repeated = merger.repeated(given.review(), identity).findFirst();
     if (repeated.isPresent()) {
       return repeated.get().id();
@@ -373,14 +429,18 @@ final class PastItemParser {
     if (!merger.put(review, item)) {
       return Optional.empty();
     }
-    if (!old.text().isEmpty() && !old.text().equals(item.text())) {
-      row.note("It replaces the wording " + ImportRow.quote(old.text()) + ".");
+    if (!old.text().isEmpty()) {
+      new ReplacedValues(row, names).note(old, item);
     }
     return Optional.of(old.text().isEmpty() ? HistoryChange.NEW : HistoryChange.CORRECTED);
   }
 
   private Optional<HistoryChange> change(
-      ImportRow row, String review, Optional<String> change, List<String> shown) {
+      ImportRow row,
+      String review,
+      Optional<String> change,
+      List<String> shown,
+      List<String> toTrack) {
     if (change.isEmpty()) {
       return row.reject(HistoryChange.UNCHANGED);
     }
@@ -388,6 +448,7 @@ final class PastItemParser {
     return Optional.of(
         new HistoryChange(
             after,
-            Stream.concat(Stream.of(change.get(), after.reference()), shown.stream()).toList()));
+            Stream.concat(Stream.of(change.get(), after.reference()), shown.stream()).toList(),
+            toTrack));
   }
 }

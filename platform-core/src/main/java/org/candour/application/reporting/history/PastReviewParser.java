@@ -39,13 +39,17 @@ final class PastReviewParser {
   private final Map<String, PastReview> stored = new HashMap<>();
   private final Map<String, String> seenAt = new HashMap<>();
   private final Set<String> cases;
+  private final boolean replaces;
 
-  PastReviewParser(HistoryTarget target) {
+  PastReviewParser(HistoryTarget target, Set<String> options) {
+    this.replaces = options.contains(HistoryTarget.REPLACE);
     this.target = target;
     this.columns = target.historyColumns();
     this.names = target.names();
     this.cases = target.cases().stream().map(HistoryTarget::key).collect(Collectors.toSet());
-    target.stored().forEach(review -> stored.put(HistoryTarget.key(review.reference()), review));
+    target.stored().stream()
+        .filter(review -> review.state() != PastReview.State.PLAN_ONLY)
+        .forEach(review -> stored.put(HistoryTarget.key(review.reference()), review));
   }
 
   Optional<HistoryChange> parse(HistoryCells cells) {
@@ -64,13 +68,15 @@ final class PastReviewParser {
       return row.reject("Its reference is the same as in " + seenAt.get(key) + ".");
     }
     Optional<PastReview> before = Optional.ofNullable(stored.get(key));
+    if (before.flatMap(PastReview::continuedIn).isPresent()) {
+      return row.reject("This review is now a case, so it is updated there.");
+    }
     Optional<ReviewType> type = type(cells, before);
     Optional<LocalDate> received = cells.pastDay(RECEIVED);
     if (type.isEmpty() || received.isEmpty()) {
       return Optional.empty();
     }
-    PastReview after =
-        review(cells, before.orElseGet(() -> blank(received.get())), type.get(), received.get());
+    PastReview after = review(cells, before, type.get(), received.get());
     if (row.isRejected()) {
       return Optional.empty();
     }
@@ -78,7 +84,16 @@ final class PastReviewParser {
     if (before.filter(old -> content(old).equals(content(after))).isPresent()) {
       return row.reject(HistoryChange.UNCHANGED);
     }
-    if (after.dates().ended().isEmpty() && after.dates().published().isEmpty()) {
+    if (!replaces && before.filter(old -> mayBeAnother(row, old, after)).isPresent()) {
+      return row.reject(
+          "A review with this reference, referred on "
+              + LondonTime.format(before.orElseThrow().dates().received())
+              + ", is already imported, and this may be a different one. Give it another reference, or select “Replace earlier reviews”.");
+    }
+    before.ifPresent(old -> new ReplacedValues(row, names).note(old, after));
+    if (after.isUnderWay()) {
+      row.note("It is still under way. After saving, you can continue it as a case.");
+    } else if (after.dates().ended().isEmpty() && after.dates().published().isEmpty()) {
       row.note("With no closing date, it counts as ended on its latest date.");
     }
     return Optional.of(
@@ -90,13 +105,23 @@ final class PastReviewParser {
                 after.title(),
                 type.get().name(),
                 LondonTime.format(received.get()),
-                PastReviewSummariser.outcomes(type.get()).stream()
-                    .filter(option -> option.id().equals(after.outcome()))
-                    .map(DecisionOption::label)
-                    .findFirst()
-                    .orElse(""),
-                LondonTime.format(after.dates().end()),
+                option(type.get(), after.outcome()).map(DecisionOption::label).orElse(""),
+                after.isUnderWay() ? "Under way" : LondonTime.format(after.dates().end()),
                 String.join(", ", names.themes(after.themes())))));
+  }
+
+  /** Two trackers can use the same reference, so the title or date of referral must agree too. */
+  private static boolean mayBeAnother(ImportRow row, PastReview old, PastReview now) {
+    boolean sameTitle =
+        !row.line(TITLE).isEmpty()
+            && HistoryTarget.key(old.title()).equals(HistoryTarget.key(now.title()));
+    return !sameTitle && !old.dates().received().equals(now.dates().received());
+  }
+
+  static Optional<DecisionOption> option(ReviewType type, String id) {
+    return PastReviewSummariser.outcomes(type).stream()
+        .filter(option -> option.id().equals(id))
+        .findFirst();
   }
 
   private static List<Object> content(PastReview review) {
@@ -106,6 +131,7 @@ final class PastReviewParser {
         review.title(),
         review.outcome(),
         review.dates(),
+        review.state(),
         review.themes(),
         review.notes());
   }
@@ -118,7 +144,14 @@ final class PastReviewParser {
   }
 
   private PastReview review(
-      HistoryCells cells, PastReview old, ReviewType type, LocalDate received) {
+      HistoryCells cells, Optional<PastReview> before, ReviewType type, LocalDate received) {
+    PastReview old = before.orElseGet(() -> blank(received));
+    ReviewStateParser states = new ReviewStateParser(cells, LondonTime.dayOf(target.now()));
+    Optional<PastReview.State> stated = states.stated();
+    String outcome = cells.orStored(OUTCOME, () -> outcome(cells, type), old.outcome());
+    PastReview.Dates dates =
+        dates(
+            cells, old.dates(), received, stated.equals(Optional.of(PastReview.State.UNFINISHED)));
     ImportRow row = cells.row();
     return new PastReview(
         old.id(),
@@ -128,14 +161,15 @@ final class PastReviewParser {
             TITLE,
             () -> cells.limited(TITLE, row.line(TITLE), PastReview.LONGEST_TITLE),
             old.title()),
-        cells.orStored(OUTCOME, () -> outcome(cells, type), old.outcome()),
-        dates(cells, old.dates(), received),
+        outcome,
+        dates,
         cells.orStored(THEMES, cells::themes, old.themes()),
         cells.notes(old.notes()),
         cells.source(),
         LondonTime.dayOf(target.now()),
         old.items(),
-        old.state(),
+        stated.orElseGet(
+            () -> states.inferred(dates, option(type, outcome), before.map(PastReview::state))),
         old.continuedIn());
   }
 
@@ -198,14 +232,17 @@ final class PastReviewParser {
   }
 
   private static PastReview.Dates dates(
-      HistoryCells cells, PastReview.Dates old, LocalDate received) {
+      HistoryCells cells, PastReview.Dates old, LocalDate received, boolean underWay) {
+    if (underWay) {
+      cells.keep(ENDED, cells.row().line(ENDED));
+    }
     return new PastReview.Dates(
         received,
         later(cells, DECIDED, old.decided(), received),
         later(cells, REPORTED, old.reported(), received),
         later(cells, SIGNED_OFF, old.signedOff(), received),
         later(cells, PUBLISHED, old.published(), received),
-        later(cells, ENDED, old.ended(), received),
+        underWay ? Optional.empty() : later(cells, ENDED, old.ended(), received),
         Stream.of(RECEIVED, DECIDED, REPORTED).anyMatch(cells::isApproximate)
             || (old.approximate() && !cells.row().has(DECIDED) && !cells.row().has(REPORTED)));
   }

@@ -36,13 +36,16 @@ public record PastReviewView(
 
   /**
    * Returns the last day of retention, counted from the end of the review or of its last action.
+   * There is none while it is under way, or if it is erased with a case.
    */
   public Optional<LocalDate> keptUntil() {
     LocalDate ended =
         review.items().stream()
             .flatMap(item -> item.progress().done().stream())
             .reduce(review.dates().end(), (a, b) -> b.isAfter(a) ? b : a);
-    return retention.map(period -> period.from(ended));
+    return retention
+        .filter(period -> !review.isUnderWay() && review.continuedIn().isEmpty())
+        .map(period -> period.from(ended));
   }
 
   public boolean isDueForDisposal() {

@@ -24,15 +24,22 @@ public record PastReviewSummariser(PartnershipData data) {
   public ReviewSummary summarise(PastReview review) {
     PastReview.Dates dates = review.dates();
     Optional<ReviewType> type = type(review.type());
+    List<ActionSummary> actions =
+        review.items(PastItem.Kind.ACTION).stream().map(item -> action(review, item)).toList();
+    boolean planOnly = review.state() == PastReview.State.PLAN_ONLY;
     return new ReviewSummary(
         review.id(),
         review.reference(),
         "",
         review.countsAsReview() ? ReviewSummary.Kind.IMPORTED : ReviewSummary.Kind.IMPORTED_PLAN,
         review.type(),
-        type.map(ReviewType::name).orElse(review.type()),
+        planOnly ? "Action plan" : type.map(ReviewType::name).orElse(review.type()),
         type.map(ReviewType::concept).orElse(""),
-        dates.received(),
+        planOnly
+            ? actions.stream()
+                .map(ActionSummary::agreed)
+                .reduce(dates.received(), PastReviewSummariser::min)
+            : dates.received(),
         decision(review, type),
         dates
             .reported()
@@ -50,9 +57,10 @@ public record PastReviewSummariser(PartnershipData data) {
         review.isUnderWay() ? Optional.empty() : Optional.of(dates.end()),
         Optional.empty(),
         review.items(PastItem.Kind.RECOMMENDATION).stream()
+            .filter(item -> item.tracked().isEmpty())
             .map(item -> new RecommendationSummary(item.id(), dates.learned(), Optional.empty()))
             .toList(),
-        review.items(PastItem.Kind.ACTION).stream().map(item -> action(review, item)).toList());
+        actions);
   }
 
   /** Returns a review type from the latest version of the policy that has it. */
@@ -87,6 +95,10 @@ public record PastReviewSummariser(PartnershipData data) {
   private static ActionSummary action(PastReview review, PastItem item) {
     PastItem.Progress progress = item.progress();
     LocalDate agreed = min(review.dates().learned(), progress.done().orElse(LocalDate.MAX));
+    if (review.state() == PastReview.State.PLAN_ONLY) {
+      // The only date of a plan itself is that of its import.
+      agreed = min(agreed, progress.due().orElse(agreed));
+    }
     ActionSummary last =
         version(item, progress.status(), Optional.empty(), agreed, Optional.empty());
     if (last.isDone() || last.status() == ActionSummary.Status.CLOSED) {

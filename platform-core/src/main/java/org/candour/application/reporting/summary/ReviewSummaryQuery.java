@@ -58,12 +58,17 @@ public record ReviewSummaryQuery(RequestContext request) {
     List<ReviewSummary> rows = new ArrayList<>();
     cases.values().forEach(summary -> rows.addAll(summary.reviews()));
     PastReviewSummariser past = new PastReviewSummariser(request.data());
-    imported.forEach(review -> rows.add(past.summarise(review)));
+    TrackedActions tracked = new TrackedActions(rows);
+    List<ReviewSummary> pastRows =
+        imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
+    rows.replaceAll(tracked::remainder);
+    rows.addAll(pastRows);
     rows.removeIf(wanted.negate());
-    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases));
+    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases, imported));
   }
 
-  private Function<ReviewSummary, ReviewSummaries.Access> access(Map<String, CaseSummary> cases) {
+  private Function<ReviewSummary, ReviewSummaries.Access> access(
+      Map<String, CaseSummary> cases, List<PastReview> imported) {
     AccessScope scope =
         AccessScope.of(
             Engine.accessProfile(
@@ -85,12 +90,15 @@ public record ReviewSummaryQuery(RequestContext request) {
                             .isPresent())
                 .collect(Collectors.toSet());
     boolean seesHistory = !scope.everyCase() && overseesReviews();
+    Map<String, String> caseOf = new HashMap<>();
+    imported.forEach(
+        review -> review.continuedIn().ifPresent(live -> caseOf.put(review.id(), live.id())));
     return row -> {
-      if (row.imported() && seesHistory) {
-        return ReviewSummaries.Access.WITHOUT_TEXT;
-      }
-      if (conflicts.contains(row.subject())) {
+      if (conflicts.contains(caseOf.getOrDefault(row.subject(), row.subject()))) {
         return ReviewSummaries.Access.CONFLICT;
+      }
+      if (row.imported() && seesHistory && !caseOf.containsKey(row.subject())) {
+        return ReviewSummaries.Access.WITHOUT_TEXT;
       }
       return scope.everyCase()
               || read.contains(new SummaryRepository.ReviewKey(row.subject(), row.review()))

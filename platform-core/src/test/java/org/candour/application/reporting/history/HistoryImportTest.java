@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.FillPatternType;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.usermodel.XSSFCell;
@@ -466,5 +467,99 @@ class HistoryImportTest {
 
     assertThat(dueOn.apply(LocalDate.of(2025, 9, 3))).isFalse();
     assertThat(dueOn.apply(LocalDate.of(2025, 9, 4))).isTrue();
+  }
+
+  @Test
+  void keeps_plans_apart_that_share_numbers_or_wording() throws Exception {
+    String start = "Review,Action no,Action,Agency\nRR 01/24,1,";
+    for (String rest :
+        List.of(
+            "Brief staff.,police",
+            "Train midwives.,council",
+            "Audit calls.,police",
+            "Brief staff.,Oak House",
+            "Brief staff.,Elm House")) {
+      save(ACTIONS, csv(start + rest), Map.of());
+    }
+    save(FINDINGS, csv("Review,Finding no,Finding\nRR 01/24,1,Records were good."), Map.of());
+    save(FINDINGS, csv("Review,Finding no,Finding\nRR 01/24,1,No one rang."), Map.of());
+
+    assertThat(items("RR 01/24", Kind.ACTION)).hasSize(5);
+    assertThat(items("RR 01/24", Kind.FINDING)).hasSize(2);
+    assertThat(save(ACTIONS, csv(start + "Brief staff.,Elm House"), Map.of()).saved()).isFalse();
+    save(ACTIONS, csv(start + "Audit all calls.,police"), Map.of(), HistoryTarget.KEEP);
+    assertThat(items("RR 01/24", Kind.ACTION)).hasSize(6);
+  }
+
+  @Test
+  void replaces_a_different_review_with_the_same_reference_only_when_told_to() throws Exception {
+    TableFile other = csv("Ref,Pseudonym,Referred\nRR 01/24,Adult C,2/1/2024");
+
+    assertThat(save(REVIEWS, other, Map.of()).preview().leftOut().toString())
+        .contains("may be a different one");
+    assertThat(save(REVIEWS, other, Map.of(), HistoryTarget.REPLACE).preview().guesses().toString())
+        .contains("replaces the title “Child A”", "replaces the date referred");
+  }
+
+  @Test
+  void keeps_a_review_open_unless_its_row_shows_that_it_finished() throws Exception {
+    save(
+        REVIEWS,
+        csv(
+            """
+    Ref,Referred,Decision date,Date closed,Status
+    A,14/1/2025,30/1/2025,Ongoing,
+    B,14/1/2025,30/1/2025,,
+    C,14/1/2025,30/1/2025,30/6/2025,Open
+    D,14/1/2025,30/1/2025,30/6/2030,
+    E,14/1/2025,30/1/2025,,Closed
+    F,14/1/2025,30/1/2025,30/6/2025,
+    """),
+        Map.of(new ColumnText("type", ""), "rapid"));
+    save(REVIEWS, csv("Ref,Type,Referred\nG,rapid,14/1/2015"), Map.of());
+
+    assertThat(
+            Stream.of("A", "B", "C", "D", "E", "F", "G")
+                .filter(reference -> view(reference).summary().isRunning()))
+        .containsExactly("A", "B", "C", "D");
+  }
+
+  @Test
+  void reads_the_completion_date_of_an_open_action_as_its_target() throws Exception {
+    save(
+        ACTIONS,
+        csv(
+            """
+    Review,Action,Completion date,Progress
+    RR 01/24,Brief staff.,30/6/2025,Not started. No trainer yet.
+    RR 01/24,Audit calls.,30/6/30,
+    RR 01/24,Write a guide.,30/6/2025,Open days were held.
+    """),
+        Map.of());
+
+    assertThat(items("RR 01/24", Kind.ACTION))
+        .extracting(item -> item.progress().status() + " " + item.progress().due().orElse(null))
+        .containsExactly("NOT_STARTED 2025-06-30", "NOT_STARTED 2030-06-30", "REPORTED_DONE null");
+  }
+
+  @Test
+  void reads_a_timescale_as_its_end() throws Exception {
+    save(
+        ACTIONS,
+        csv(
+            """
+    Review,Action,Timescale
+    RR 01/24,A,April - June 2025
+    RR 01/24,B,Nov to Feb 2026
+    RR 01/24,C,April/May 2025
+    RR 01/24,D,12-14 March 2025
+    RR 01/24,E,From 1/4/25 to 31/3/28
+    RR 01/24,F,April 2025 onwards
+    """),
+        Map.of());
+
+    assertThat(items("RR 01/24", Kind.ACTION))
+        .extracting(item -> item.progress().due().map(LocalDate::toString).orElse(""))
+        .containsExactly("2025-06-30", "2026-02-28", "2025-05-31", "2025-03-14", "2028-03-31", "");
   }
 }

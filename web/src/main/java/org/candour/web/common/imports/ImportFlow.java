@@ -49,7 +49,7 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
     }
     return flow.submit(
         data,
-        options -> importer.confirm(file, choices),
+        options -> importer.confirm(file, choices, options.matchReason()),
         result -> result.saved() ? onSaved.apply(result) : flow.reject(data, changed));
   }
 
@@ -59,7 +59,7 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
         throw ImportSource.tooLarge();
       }
       TableFile file = ImportSource.read(importer.user().partnership(), upload.content().array());
-      ImportPreview<?> preview = importer.preview(file, ImportChoices.NONE);
+      ImportPreview<?> preview = importer.preview(file, importer.suggestedChoices());
       return show(previewFlow(upload.name(), file, preview), preview);
     } catch (UnreadableTableException unreadable) {
       return rejectFile(unreadable.problem() + " " + unreadable.remedy());

@@ -36,7 +36,8 @@ record ImportForm(FormData data) {
             preview.values(),
             preview.options(),
             new TreeSet<>(preview.selectedOptions()),
-            preview.taken().size());
+            preview.taken().size(),
+            preview.guesses());
     return ByteString.utf8(shown.toString()).sha256().hex();
   }
 

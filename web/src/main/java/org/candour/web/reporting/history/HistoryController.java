@@ -25,6 +25,7 @@ import org.candour.application.records.copies.Copy;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class HistoryController extends AbstractController {
+  private static final int MAX_FORM_BYTES = 256 * 1024;
   private static final Control<String> REASON = Control.text("reason");
   private static final Control<Integer> REVIEWS =
       Control.text("reviews").map(text -> numberOrZero(text.replace(",", "")));
@@ -52,17 +54,13 @@ public class HistoryController extends AbstractController {
   public Response list(
       @QueryParam("disposal") @DefaultValue("") String disposal,
       @QueryParam("actions") @DefaultValue("") String actions,
+      @QueryParam("pastReview") @DefaultValue("") String review,
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     if (actions.equals("open")) {
-      return PageResponses.show(
-          "history/actions.vm",
-          HistoryListPage.subpage(caller, "Open imported actions"),
-          OpenActionsPage.of(
-              caller,
-              historyService.withOpenActions(caller.user()).orElseThrow(NotFoundException::new),
-              LondonTime.dayOf(now())));
+      OpenActionsPage open = openActions(caller);
+      return trackingFlow(caller, open, done).show(open.initialValues(review));
     }
     boolean onlyDue = disposal.equals("due");
     return PageResponses.show(
@@ -70,6 +68,37 @@ public class HistoryController extends AbstractController {
         Page.of(caller, MenuSection.SETTINGS, HistoryListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
         HistoryListPage.of(caller, reviews(caller, onlyDue, Math.max(1, page)), onlyDue));
+  }
+
+  /** Gives the selected open actions to their owners. */
+  @POST
+  @MaxBodySize(MAX_FORM_BYTES)
+  public Response track(FormData data) {
+    Caller caller = manager();
+    return trackingFlow(caller, openActions(caller), null)
+        .submit(
+            data,
+            options -> historyService.track(user(), OpenActionsPage.command(data), options),
+            OpenActionsPage.trackedUrl(caller),
+            FlashMessage.HISTORY_TRACKED);
+  }
+
+  private OpenActionsPage openActions(Caller caller) {
+    return OpenActionsPage.of(
+        caller,
+        historyService.withOpenActions(caller.user()).orElseThrow(NotFoundException::new),
+        LondonTime.dayOf(now()));
+  }
+
+  private static FormFlow trackingFlow(Caller caller, OpenActionsPage page, @Nullable String done) {
+    return FormFlow.of(
+            form ->
+                new FormPage(
+                    "history/actions.vm",
+                    HistoryListPage.subpage(caller, "Open imported actions")
+                        .withBanner(FlashMessage.textFor(done)),
+                    page))
+        .controls(page.controls());
   }
 
   @GET

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.history.HistoryContents;
@@ -52,13 +53,17 @@ public class HistoryImportController extends AbstractController {
   @Heavy
   public Response submit(FormData form, @Context HttpServletRequest http) {
     Caller caller = caller();
-    return flow(caller)
-        .submit(
-            form,
-            UploadedFormFile.of(http),
-            result ->
-                PageResponses.redirectTo(
-                    HistoryListPage.url(caller), FlashMessage.HISTORY_IMPORTED));
+    return flow(caller).submit(form, UploadedFormFile.of(http), result -> saved(caller, result));
+  }
+
+  private static Response saved(Caller caller, ImportResult result) {
+    if (HistoryService.leftOpenActions(result)) {
+      return PageResponses.redirectTo(
+          OpenActionsPage.url(caller), FlashMessage.HISTORY_NEEDS_OWNERS);
+    }
+    return HistoryService.trackedActions(result)
+        ? PageResponses.redirectTo(OpenActionsPage.trackedUrl(caller), FlashMessage.HISTORY_TRACKED)
+        : PageResponses.redirectTo(HistoryListPage.url(caller), FlashMessage.HISTORY_IMPORTED);
   }
 
   private ImportFlow flow(Caller caller) {
@@ -93,7 +98,8 @@ public class HistoryImportController extends AbstractController {
               + WHICH_REVIEW;
       case ACTIONS ->
           "Use your own plan, with a row for each action. It can have recommendations, agencies, dates and effects. You say"
-              + " what each status and fill colour means in each sheet. No one is emailed or given a task."
+              + " what each status and fill colour means in each sheet. Open actions can become tasks for their owners."
+              + " The plan can belong to a past review, a live case or no review."
               + WHICH_REVIEW;
     };
   }

@@ -38,8 +38,10 @@ public record HistoryListPage(
       String type,
       String received,
       String outcome,
-      String learning) {
-    static Row of(String url, PastReviewView view) {
+      String learning,
+      boolean underWay,
+      List<Link> next) {
+    static Row of(Caller caller, PastReviewView view) {
       PastReview review = view.review();
       String learning =
           Arrays.stream(PastItem.Kind.values())
@@ -50,13 +52,20 @@ public record HistoryListPage(
                           review.items(kind).size(), kind.name().toLowerCase(Locale.UK)))
               .collect(Collectors.joining(", "));
       return new Row(
-          url + Urls.of(review.id()),
+          HistoryListPage.url(caller) + Urls.of(review.id()),
           review.reference(),
           review.title(),
           view.summary().typeName(),
-          LondonTime.format(review.dates().received()),
-          view.summary().decision().map(ReviewSummary.Decision::label).orElse("Not recorded"),
-          learning.isEmpty() ? "None imported" : learning);
+          review.state() == PastReview.State.PLAN_ONLY
+              ? ""
+              : LondonTime.format(review.dates().received()),
+          view.summary()
+              .decision()
+              .map(ReviewSummary.Decision::label)
+              .orElse(review.countsAsReview() ? "Not recorded" : ""),
+          learning.isEmpty() ? "None imported" : learning,
+          review.isUnderWay(),
+          PastReviewPage.nextSteps(caller, review, review.isUnderWay()));
     }
   }
 
@@ -77,14 +86,18 @@ public record HistoryListPage(
         url,
         Arrays.stream(HistoryContents.values())
             .filter(contents -> HistoryService.canImport(caller))
-            .filter(contents -> page.total() > 0 || contents == HistoryContents.REVIEWS)
+            .filter(
+                contents ->
+                    page.total() > 0
+                        || contents == HistoryContents.REVIEWS
+                        || contents == HistoryContents.ACTIONS)
             .map(
                 contents ->
                     Link.to("Import " + contents.noun(), url + "/import/" + contents.code()))
             .toList(),
         onlyDue,
         page.total(),
-        page.rows().stream().map(view -> Row.of(url, view)).toList(),
+        page.rows().stream().map(view -> Row.of(caller, view)).toList(),
         Pager.of(page, url + (onlyDue ? "?disposal=due&page=" : "?page=")));
   }
 

@@ -1,21 +1,100 @@
 package org.candour.web.reporting.history;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.HistoryService;
+import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
 
-/** View model of the imported actions that are still open, earliest due first. */
-public record OpenActionsPage(List<Row> rows) {
+/**
+ * View model of the imported actions that are still open, earliest due first.
+ *
+ * @param action where the form that gives them to their owners is sent; empty for the scrutineer
+ */
+public record OpenActionsPage(List<Row> rows, String action, List<Option> agencies) {
+  private static final String ACTIONS = "actions";
 
-  /** One action. */
+  /** One action. Its owner or due date is empty if the plan did not give one. */
   public record Row(
-      String href, String text, String review, String owner, String due, String status) {}
+      String id,
+      String reviewId,
+      String href,
+      String text,
+      String review,
+      String owner,
+      String due,
+      String status,
+      String notes) {}
+
+  static String url(Caller caller) {
+    return HistoryListPage.url(caller) + "?actions=open";
+  }
+
+  static String trackedUrl(Caller caller) {
+    return Urls.of("p", caller.user().partnership().value(), ACTIONS);
+  }
+
+  /** Returns how many rows can be selected, from the first. */
+  public int selectable() {
+    return action.isEmpty() ? 0 : Math.min(rows.size(), HistoryService.MAX_TRACKED);
+  }
+
+  /** Selects the actions of one past review or, for an empty id, all of them. */
+  FormData initialValues(String review) {
+    return FormData.empty()
+        .with(
+            ACTIONS,
+            rows.stream()
+                .limit(selectable())
+                .filter(row -> review.isEmpty() || row.reviewId().equals(review))
+                .map(Row::id)
+                .toList());
+  }
+
+  List<Control<?>> controls() {
+    List<Control<?>> controls = new ArrayList<>();
+    for (Row row : rows) {
+      Predicate<FormData> selected = data -> data.all(ACTIONS).contains(row.id());
+      String name = ImportRow.quote(row.text());
+      if (row.owner().isEmpty()) {
+        controls.add(agency(row.id()).required("Select the owner of " + name).onlyIf(selected));
+      }
+      if (row.due().isEmpty()) {
+        controls.add(due(row.id()).required("Enter the due date of " + name).onlyIf(selected));
+      }
+    }
+    return controls;
+  }
+
+  static HistoryCommand.TrackImportedActions command(FormData data) {
+    return new HistoryCommand.TrackImportedActions(
+        data.all(ACTIONS).stream()
+            .map(
+                id ->
+                    new HistoryCommand.TrackImportedActions.Selected(
+                        id, agency(id).find(data), due(id).find(data)))
+            .toList());
+  }
+
+  private static Control<String> agency(String id) {
+    return Control.text("agency-" + id);
+  }
+
+  private static Control<LocalDate> due(String id) {
+    return Control.date("due-" + id, "Due date");
+  }
 
   public static OpenActionsPage of(Caller caller, List<PastReview> reviews, LocalDate today) {
     return new OpenActionsPage(
@@ -26,19 +105,26 @@ public record OpenActionsPage(List<Row> rows) {
                 Comparator.comparing(
                     entry -> entry.getValue().progress().due().orElse(LocalDate.MAX)))
             .map(entry -> row(caller, entry.getKey(), entry.getValue(), today))
+            .toList(),
+        HistoryService.canImport(caller) ? url(caller) : "",
+        caller.framework().agencies().values().stream()
+            .map(agency -> new Option(agency.id(), agency.name()))
             .toList());
   }
 
   private static Row row(Caller caller, PastReview review, PastItem action, LocalDate today) {
     PastItem.Progress progress = action.progress();
     return new Row(
+        action.id(),
+        review.id(),
         HistoryListPage.url(caller) + Urls.of(review.id()) + "#item-" + action.id(),
         action.text(),
         review.reference(),
         progress.agency().isEmpty()
-            ? "Not one agency"
+            ? ""
             : caller.framework().register().agencyName(progress.agency()),
-        progress.due().map(LondonTime::format).orElse("No date"),
-        progress.due().filter(today::isAfter).isPresent() ? "Overdue" : progress.status().label());
+        progress.due().map(LondonTime::format).orElse(""),
+        progress.due().filter(today::isAfter).isPresent() ? "Overdue" : progress.status().label(),
+        progress.hasOwnerAndDueDate() ? "" : action.notes());
   }
 }

@@ -1,17 +1,20 @@
 package org.candour.web.reporting.history;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
 /**
@@ -28,7 +31,8 @@ public record PastReviewPage(
     List<Item> findings,
     List<Item> recommendations,
     List<Item> otherActions,
-    String removal) {
+    String removal,
+    List<Link> next) {
 
   /** A labelled value. */
   public record Detail(String label, String value) {}
@@ -38,6 +42,7 @@ public record PastReviewPage(
    *
    * @param tag its status, or that it is good practice; may be empty
    * @param facts its owner, dates, effect and themes
+   * @param trackedAt the URL of what it has become; may be empty
    */
   public record Item(
       String id,
@@ -48,7 +53,8 @@ public record PastReviewPage(
       List<String> facts,
       String notes,
       String source,
-      List<Item> actions) {}
+      List<Item> actions,
+      String trackedAt) {}
 
   static PastReviewPage of(Caller caller, PastReviewView view) {
     PastReview review = view.review();
@@ -57,16 +63,56 @@ public record PastReviewPage(
         review.reference() + (review.title().isEmpty() ? "" : ": " + review.title()),
         "Imported on " + LondonTime.format(review.imported()) + " from " + review.source() + ".",
         details(view),
-        items(view, review.items(PastItem.Kind.FINDING)),
-        items(view, review.items(PastItem.Kind.RECOMMENDATION)),
-        items(view, review.actionsFor("")),
+        items(caller, view, review.items(PastItem.Kind.FINDING)),
+        items(caller, view, review.items(PastItem.Kind.RECOMMENDATION)),
+        items(caller, view, review.actionsFor("")),
         caller.canManageHistory()
             ? HistoryListPage.url(caller) + Urls.of(review.id(), "removal")
-            : "");
+            : "",
+        nextSteps(
+            caller,
+            review,
+            review.isUnderWay()
+                || (review.countsAsReview()
+                    && review.dates().ended().or(review.dates()::published).isEmpty())));
+  }
+
+  /** Returns the links to where a review's work goes on, or can be made to. */
+  static List<Link> nextSteps(Caller caller, PastReview review, boolean mayBeUnfinished) {
+    List<Link> links = new ArrayList<>();
+    review
+        .continuedIn()
+        .ifPresent(
+            live ->
+                links.add(
+                    Link.to(
+                        "Open case " + live.reference(),
+                        base(caller) + Urls.of("cases", live.reference()))));
+    if (HistoryService.canImport(caller) && mayBeUnfinished) {
+      String type =
+          caller.framework().reviews().containsKey(review.type()) ? Urls.of(review.type()) : "";
+      links.add(
+          Link.to(
+              "Continue as a case", base(caller) + "/under-way" + type + "?from=" + review.id()));
+    }
+    if (HistoryService.canImport(caller) && !review.openActions().isEmpty()) {
+      links.add(
+          Link.to(
+              "Give open actions to their owners",
+              OpenActionsPage.url(caller) + "&pastReview=" + review.id()));
+    }
+    return links;
+  }
+
+  private static String base(Caller caller) {
+    return Urls.of("p", caller.user().partnership().value());
   }
 
   private static List<Detail> details(PastReviewView view) {
     PastReview review = view.review();
+    if (review.state() == PastReview.State.PLAN_ONLY) {
+      return List.of();
+    }
     PastReview.Dates dates = review.dates();
     String outcome =
         view.summary().decision().map(ReviewSummary.Decision::label).orElse("Not recorded");
@@ -74,6 +120,7 @@ public record PastReviewPage(
     List<Detail> details =
         List.of(
             new Detail("Referred", LondonTime.format(dates.received())),
+            new Detail("Status", review.isUnderWay() ? "Under way" : ""),
             new Detail("Outcome", outcome),
             new Detail("Decided", day(dates.decided())),
             new Detail("Outcome sent", day(dates.reported())),
@@ -93,19 +140,20 @@ public record PastReviewPage(
     return result + ". Under your current policy it ends on " + LondonTime.format(limit.due());
   }
 
-  private static List<Item> items(PastReviewView view, List<PastItem> items) {
-    return items.stream().map(item -> item(view, item)).toList();
+  private static List<Item> items(Caller caller, PastReviewView view, List<PastItem> items) {
+    return items.stream().map(item -> item(caller, view, item)).toList();
   }
 
-  private static Item item(PastReviewView view, PastItem item) {
+  private static Item item(Caller caller, PastReviewView view, PastItem item) {
     PastItem.Progress progress = item.progress();
     boolean action = item.kind() == PastItem.Kind.ACTION;
+    String status = item.tracked().isPresent() ? "Given to its owner" : progress.status().label();
     String practice = item.goodPractice() ? "Good practice" : "";
     return new Item(
         item.id(),
         item.number(),
         item.text(),
-        action ? progress.status().label() : practice,
+        action ? status : practice,
         !action || progress.status() == ActionSummary.Status.REPORTED_DONE ? "green" : "grey",
         Stream.of(
                 view.names().agency(progress.agency()),
@@ -120,7 +168,14 @@ public record PastReviewPage(
             .toList(),
         item.notes(),
         item.source(),
-        items(view, view.review().actionsFor(item.id())));
+        items(caller, view, view.review().actionsFor(item.id())),
+        item.tracked()
+            .filter(tracked -> action)
+            .map(
+                tracked ->
+                    base(caller)
+                        + Urls.of("cases", tracked.in().reference(), "actions", tracked.action()))
+            .orElse(""));
   }
 
   private static String labelled(String label, String value) {

@@ -44,7 +44,7 @@ public record TableSourcesPage(
 
   private static Source source(String base, CountedRow row) {
     ReviewSummary review = row.review();
-    Optional<ActionSummary> live = row.action().filter(action -> !action.imported());
+    Optional<ActionSummary> live = row.action().filter(action -> !review.imported());
     return new Source(
         Link.to(
             review.reference()

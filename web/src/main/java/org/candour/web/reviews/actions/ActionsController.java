@@ -17,6 +17,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.time.LondonTime;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public class ActionsController extends AbstractController {
   @Inject ActionService actionService;
   @Inject CaseService caseService;
+  @Inject HistoryService historyService;
   @Inject EmailAvailability email;
 
   @QueryParam("agency")
@@ -73,7 +75,8 @@ public class ActionsController extends AbstractController {
                     actionService.list(user(), criteria, Math.max(1, page)),
                     caller,
                     criteria,
-                    LondonTime.dayOf(now()))));
+                    LondonTime.dayOf(now()),
+                    historyService.countOpenActions(user()))));
   }
 
   /** Sends reminders for all overdue actions, with one command per case. */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.reviews.actions.ActionView;
@@ -19,6 +20,7 @@ import org.candour.web.common.Urls;
  * @param board the URL of the board report for the same filter
  * @param sheet the URL of the spreadsheet download
  * @param canRemind whether the user may send reminders for overdue actions
+ * @param imported how many open imported actions are not in the list, because no one has them
  */
 public record ActionsPage(
     String action,
@@ -31,13 +33,17 @@ public record ActionsPage(
     Pager pager,
     String board,
     String sheet,
-    boolean canRemind) {
+    boolean canRemind,
+    int imported,
+    String history,
+    boolean canImport) {
 
   static ActionsPage of(
       ListRows.Page<ActionView> page,
       Caller caller,
       ActionSearchCriteria criteria,
-      LocalDate today) {
+      LocalDate today,
+      int imported) {
     String base = base(caller);
     String query = ActionFilterParams.toQueryString(criteria);
     return new ActionsPage(
@@ -58,7 +64,10 @@ public record ActionsPage(
         base + "/board" + ActionFilterParams.toQueryString(criteria.forABoard()),
         base + "/file" + query,
         caller.canChangeCases()
-            && page.rows().stream().anyMatch(actionView -> actionView.action().isOverdue(today)));
+            && page.rows().stream().anyMatch(actionView -> actionView.action().isOverdue(today)),
+        imported,
+        Urls.of("p", caller.user().partnership().value(), "history"),
+        HistoryService.canImport(caller));
   }
 
   static String base(Caller caller) {

@@ -117,21 +117,23 @@ class HistoryPagesTest {
             "Reported as done",
             "Practice is unchanged",
             "From Plan, row 2",
-            "removal?pastItem=a");
+            "removal?pastItem=a",
+            "Continue as a case",
+            "?from=p");
     assertThat(render("review", PastReviewPage.of(caller(false), view())))
         .contains("Brief staff.")
-        .doesNotContain("removal");
+        .doesNotContain("removal", "under-way");
   }
 
   @Test
-  void offer_action_plans_once_there_is_a_review() {
+  void offer_findings_once_there_is_a_review() {
     assertThat(render("list", HistoryListPage.of(UNIT, ListRows.Page.of(List.of(), 1, 50), false)))
-        .contains("No history has been imported.", "Import past reviews")
-        .doesNotContain("Import action plans");
+        .contains("No history has been imported.", "Import past reviews", "Import action plans")
+        .doesNotContain("Import findings");
     assertThat(
             render(
                 "list", HistoryListPage.of(UNIT, ListRows.Page.of(List.of(view()), 1, 50), false)))
-        .contains("1 past review", "1 recommendation, 1 action", "Import action plans");
+        .contains("1 past review", "1 recommendation, 1 action", "Import findings");
   }
 
   @Test
@@ -143,5 +145,46 @@ class HistoryPagesTest {
             "Remove this recommendation?",
             "Its actions will stay.",
             "Stored PDF of the report. It will be erased.");
+  }
+
+  @Test
+  void ask_for_the_owner_and_due_date_that_a_selected_action_lacks() {
+    PastItem.Progress open =
+        new PastItem.Progress(
+            "",
+            ActionSummary.Status.NOT_STARTED,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    List<PastReview> reviews =
+        List.of(
+            view()
+                .review()
+                .withItems(
+                    List.of(
+                        new PastItem(
+                            "a",
+                            PastItem.Kind.ACTION,
+                            "",
+                            "",
+                            "Brief <b>staff",
+                            List.of(),
+                            false,
+                            open,
+                            "",
+                            ""))));
+    OpenActionsPage page = OpenActionsPage.of(UNIT, reviews, DAY);
+
+    assertThat(render("actions", page))
+        .contains("agency-a", "due-a", "Brief &lt;b&gt;staff")
+        .doesNotContain("<b>");
+    assertThat(page.controls())
+        .hasSize(2)
+        .allMatch(control -> control.error(page.initialValues("")).isPresent())
+        .noneMatch(control -> control.error(page.initialValues("another")).isPresent());
+    assertThat(render("actions", OpenActionsPage.of(caller(false), reviews, DAY)))
+        .contains("No date")
+        .doesNotContain("agency-a");
   }
 }

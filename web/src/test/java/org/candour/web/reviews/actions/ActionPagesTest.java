@@ -152,7 +152,9 @@ class ActionPagesTest {
                 new ListRows.Page<>(List.of(action(view)), 1, 50, 1),
                 view.caller(),
                 criteria,
-                TODAY));
+                TODAY,
+                2));
+    assertTrue(list.contains("2 open imported actions"), list);
     assertTrue(list.contains("Awaiting sign-off"), list);
     String board =
         TestPageRenderer.page(

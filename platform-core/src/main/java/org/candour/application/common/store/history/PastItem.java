@@ -15,7 +15,7 @@ import org.candour.engine.summary.ActionSummary;
  * @param goodPractice whether a finding is of good practice
  * @param notes its progress and evidence, and the words of cells that are not a date or an agency
  * @param source the sheet and row that it came from
- * @param tracked the ordinary action that it has become
+ * @param tracked the ordinary action or recommendation that it has become
  */
 public record PastItem(
     String id,
@@ -59,7 +59,7 @@ public record PastItem(
         Optional.empty());
   }
 
-  /** An ordinary action, by its case or matter and its id there. */
+  /** An ordinary action or recommendation, by its case or matter and its id there. */
   public record Tracked(LiveCase in, String action) {}
 
   /** Returns whether it is an open action that no one has as a task. */
@@ -121,5 +121,10 @@ public record PastItem(
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
+
+    /** Returns whether it has what an ordinary action needs. */
+    public boolean hasOwnerAndDueDate() {
+      return !agency.isEmpty() && due.isPresent();
+    }
   }
 }

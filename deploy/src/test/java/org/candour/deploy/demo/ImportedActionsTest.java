@@ -1,0 +1,326 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.command.HistoryCommand.TrackImportedActions;
+import org.candour.application.common.command.HistoryCommand.TrackImportedActions.Selected;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.HistoryContents;
+import org.candour.application.reporting.history.PastReviewContinuation;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.document.table.TableFile;
+import org.candour.document.table.TableReader;
+import org.candour.document.table.UnreadableTableException;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("Imported work that is still open")
+class ImportedActionsTest {
+  private static final TenantUser UNIT = ReportingFixture.user("mk-together", "grace-adeyemi");
+  private static final CommandOptions NOW = CommandOptions.now();
+  private static final String PLAN = "Review,Recommendation,Action,Agency,Due date,Status\n";
+  private static final ImportChoices TRACK =
+      new ImportChoices(Map.of(), Map.of(), Set.of("track-actions"));
+
+  private static DemoFixture demo;
+  private static Casework casework;
+
+  @BeforeAll
+  static void start() throws Exception {
+    demo = DemoFixture.copyOf("kent", "mk-together");
+    casework = demo.casework;
+  }
+
+  @AfterAll
+  static void stop() {
+    demo.close();
+  }
+
+  @Test
+  void counts_once_under_its_past_review_with_its_present_progress() throws Exception {
+    String review = pastReview("OLD 1");
+    long before = overdue();
+    String rows =
+        "OLD 1,Listen.,Brief the porters.,mkcc,1/3/2026,Ongoing\n,,Print a leaflet.,mkcc,1/3/2026,Done";
+    done(plan(rows, TRACK, ""));
+
+    ActionView action = actions("Brief the porters.").get(0);
+    assertThat(action.action().state()).isEqualTo(ActionStatus.State.UNDER_WAY);
+    assertThat(actions("Print a leaflet.")).isEmpty();
+    assertThat(overdue()).isEqualTo(before + 1);
+    assertThat(done(plan(rows, TRACK, "")).saved()).isFalse();
+
+    done(
+        casework
+            .actions()
+            .report(
+                UNIT,
+                action.reference(),
+                new ActionReportCommand.ReportAction(
+                    "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "Briefed."),
+                NOW));
+    assertThat(overdue()).isEqualTo(before);
+    assertThat(summaries().asAt(LocalDate.of(2026, 3, 31)).reviews())
+        .filteredOn(row -> row.subject().equals(review))
+        .flatExtracting(ReviewSummary::actions)
+        .extracting(ActionSummary::isOpen)
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void stays_history_until_it_is_chosen_and_has_an_owner_and_a_date() throws Exception {
+    String review = pastReview("OLD 2");
+    done(plan("OLD 2,,Revise the rota.,All agencies,TBC,Open", ImportChoices.NONE, ""));
+    String item = stored(review).openActions().get(0).id();
+    TrackImportedActions whole =
+        new TrackImportedActions(
+            List.of(new Selected(item, Optional.of("mkcc"), Optional.of(ReportingFixture.TODAY))));
+
+    assertThat(
+            casework
+                .history()
+                .track(UNIT, new TrackImportedActions(List.of(new Selected(item))), NOW)
+                .toString())
+        .contains("Enter a due date");
+    assertThat(
+            casework
+                .history()
+                .track(ReportingFixture.user("mk-together", "fiona-garrick"), whole, NOW))
+        .isInstanceOf(Outcome.NotFound.class);
+    assertThat(actions("Revise the rota.")).isEmpty();
+    done(casework.history().track(UNIT, whole, NOW));
+    assertThat(casework.history().track(UNIT, whole, NOW)).isInstanceOf(Outcome.Refused.class);
+    assertThat(actions("Revise the rota.")).hasSize(1);
+  }
+
+  @Test
+  void joins_a_live_case_or_no_review_through_the_disclosure_check() throws Exception {
+    String reference = refer("Tobiah Quillfeather").reference();
+    int reviews = summaries().reviews().size();
+    long before = overdue();
+    String rows =
+        ",,Ask about Tobiah Quillfeather.,mkcc,1/3/2026,Open\n"
+            + reference
+            + ",Listen.,Visit Tobiah.,mkcc,1/3/2026,Open";
+
+    assertThat(plan(rows, TRACK, ""))
+        .isInstanceOf(Outcome.Refused.class)
+        .asString()
+        .contains("“Tobiah”", "“Tobiah Quillfeather”");
+    done(plan(rows, TRACK, "The council knows him."));
+
+    assertThat(actions("Visit Tobiah."))
+        .extracting(ActionView::reference)
+        .containsExactly(reference);
+    assertThat(actions("Visit Tobiah.").get(0).action().recommendation()).isPresent();
+    assertThat(summaries().reviews()).hasSize(reviews);
+    assertThat(overdue()).isEqualTo(before + 2);
+  }
+
+  @Test
+  void counts_as_its_case_unless_that_was_opened_by_mistake() throws Exception {
+    String review = pastReview("OLD 3");
+    String reference = refer("Wilmot Ashgrove").reference();
+    done(continueAs(review, reference));
+
+    assertThat(summaries().reviews()).extracting(ReviewSummary::subject).doesNotContain(review);
+    assertThat(continueAs(review, reference)).isInstanceOf(Outcome.Refused.class);
+    done(
+        casework
+            .cases()
+            .execute(
+                UNIT,
+                reference,
+                new ReviewCommand.SetAside(Optional.empty(), "Wrong review."),
+                NOW));
+    assertThat(summaries().reviews()).extracting(ReviewSummary::subject).contains(review);
+  }
+
+  @Test
+  void is_erased_with_its_action_and_then_with_its_case() throws Exception {
+    String review = pastReview("OLD 4");
+    String reference = refer("Perrin Oxbury").reference();
+    done(continueAs(review, reference));
+    done(
+        plan("OLD 4,,Mend the gate.,mkcc,1/3/2027,Open\n,,Write to Perrin.,mkcc,,Done", TRACK, ""));
+
+    erase(reference, Set.of(ActionPlanEvent.ActionAgreed.TEXT, "subject-name")::contains);
+    assertThat(stored(review).items())
+        .singleElement()
+        .asString()
+        .contains("Write to")
+        .doesNotContain("Perrin");
+    erase(reference, field -> true);
+    assertThat(casework.history().view(UNIT, review)).isEmpty();
+  }
+
+  @Test
+  void is_hidden_from_a_reader_with_a_conflict_in_its_case() throws Exception {
+    TenantUser scrutineer = ReportingFixture.user("mk-together", "imran-qureshi");
+    String review = pastReview("OLD 5");
+    String reference = refer("Ansel Thorncliffe").reference();
+    done(continueAs(review, reference));
+    assertThat(casework.history().view(scrutineer, review)).isPresent();
+
+    done(
+        casework
+            .access()
+            .execute(
+                UNIT,
+                reference,
+                new AccessCommand.DeclareConflict(scrutineer.person(), "A neighbour."),
+                NOW));
+    assertThat(casework.history().view(scrutineer, review)).isEmpty();
+  }
+
+  @Test
+  void keeps_an_outcome_whose_id_is_none() throws Exception {
+    TenantUser kent = ReportingFixture.user("kent", "diane-whitlock");
+    ImportChoices choices =
+        new ImportChoices(
+            Map.of(), Map.of(new ImportChoices.ColumnText("outcome", "NFA"), "none"), Set.of());
+    done(
+        casework
+            .history()
+            .importer(kent, HistoryContents.REVIEWS)
+            .orElseThrow()
+            .confirm(csv("Ref,Type,Referred,Outcome\nN1,rapid-review,9/6/2026,NFA"), choices));
+
+    PastReview review =
+        casework.history().list(kent, false, 1).orElseThrow().rows().get(0).review();
+    assertThat(review.reference() + " " + review.outcome()).isEqualTo("N1 none");
+    assertThat(review.isUnderWay()).isFalse();
+  }
+
+  private static void erase(String reference, Predicate<String> fields) {
+    List<ErasureCommand.Erase.Answer> answers =
+        casework.cases().view(UNIT, reference).orElseThrow().history().stream()
+            .flatMap(entry -> RetentionStatus.personal(entry).stream())
+            .filter(value -> fields.test(value.field()))
+            .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
+            .toList();
+    done(
+        casework
+            .cases()
+            .execute(UNIT, reference, new ErasureCommand.Erase(answers, "The family asked."), NOW));
+  }
+
+  private static Outcome<String> continueAs(String review, String reference) {
+    return casework
+        .history()
+        .runner()
+        .onCase(
+            UNIT,
+            reference,
+            new HistoryCommand.ImportHistory(0),
+            NOW,
+            (context, opened) -> {
+              new PastReviewContinuation(context).markContinued(review, opened.row());
+              return review;
+            },
+            Optional::empty);
+  }
+
+  private static CaseView refer(String name) {
+    return done(
+        casework
+            .cases()
+            .refer(
+                UNIT,
+                new ReferralCommand.Refer(
+                    "child-rapid-review",
+                    "mkcc",
+                    Map.of(
+                        "subject", new Value.Choice("child"), "subject-name", new Value.Text(name)),
+                    Map.of("reason", new Value.Text("Injured."))),
+                NOW));
+  }
+
+  private static TableFile csv(String text) throws UnreadableTableException {
+    return TableReader.read(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String pastReview(String reference) throws UnreadableTableException {
+    done(
+        casework
+            .history()
+            .importer(UNIT, HistoryContents.REVIEWS)
+            .orElseThrow()
+            .confirm(
+                csv("Ref,Type,Referred\n" + reference + ",child-rapid-review,14/1/2026"),
+                ImportChoices.NONE));
+    return summaries().reviews().stream()
+        .filter(row -> row.reference().equals(reference))
+        .findFirst()
+        .orElseThrow()
+        .subject();
+  }
+
+  private static PastReview stored(String id) {
+    return casework.history().view(UNIT, id).orElseThrow().review();
+  }
+
+  private static Outcome<ImportResult> plan(String rows, ImportChoices choices, String matchReason)
+      throws UnreadableTableException {
+    return casework
+        .history()
+        .importer(UNIT, HistoryContents.ACTIONS)
+        .orElseThrow()
+        .confirm(csv(PLAN + rows), choices, Optional.of(matchReason));
+  }
+
+  private static List<ActionView> actions(String text) {
+    return casework.actions().listAll(UNIT, ActionSearchCriteria.open()).stream()
+        .filter(view -> view.action().description().displayText().equals(text))
+        .toList();
+  }
+
+  private static ReviewSummaries summaries() {
+    return casework
+        .history()
+        .queries()
+        .read(UNIT, request -> new ReviewSummaryQuery(request).read())
+        .orElseThrow();
+  }
+
+  private static long overdue() {
+    return summaries().counted().stream()
+        .flatMap(row -> row.actions().stream())
+        .filter(action -> action.isOverdue(ReportingFixture.TODAY))
+        .count();
+  }
+}

@@ -1,0 +1,213 @@
+package org.candour.application.reporting.history;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.matters.MeetingActionsMatter;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.HistoryCommand.TrackImportedActions.Selected;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.history.LiveCase;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.validation.Strictness;
+
+/**
+ * Makes imported actions ordinary actions: in their review's case if it has one, and otherwise in
+ * an action log of their own. Their notes stay in the history, which owners cannot read.
+ */
+record ActionTracker(CommandContext context) {
+  static final String TOO_MANY =
+      "Up to " + HistoryService.MAX_TRACKED + " actions can be given to their owners at once.";
+
+  /**
+   * Returns the reviews with those actions marked, for the caller to save. A refusal covers every
+   * review, so that no one confirms a disclosure that they were not shown.
+   */
+  List<PastReview> track(List<PastReview> reviews, List<Selected> selected) {
+    Map<String, Selected> byItem =
+        selected.stream().collect(Collectors.toMap(Selected::item, each -> each, (a, b) -> a));
+    Set<Reason> reasons = new LinkedHashSet<>();
+    List<PastReview> after = new ArrayList<>();
+    for (PastReview review : reviews) {
+      try {
+        after.add(trackIn(review, byItem));
+      } catch (RollbackException rollback) {
+        if (!(rollback.outcome() instanceof Outcome.Refused<?> refused)) {
+          throw rollback;
+        }
+        reasons.addAll(refused.reasons());
+      }
+    }
+    if (!reasons.isEmpty()) {
+      throw RollbackException.refused(List.copyOf(reasons));
+    }
+    return after;
+  }
+
+  private PastReview trackIn(PastReview review, Map<String, Selected> selected) {
+    List<PastItem> actions =
+        review.openActions().stream().filter(item -> selected.containsKey(item.id())).toList();
+    if (actions.isEmpty()) {
+      return review;
+    }
+    RequestContext.OpenedCase home =
+        context.openCase(
+            review.continuedIn().map(LiveCase::reference).orElseGet(() -> actionLog(review)));
+    Entries entries = new Entries(home);
+    for (PastItem action : actions) {
+      Optional<String> recommendation =
+          review
+              .continuedIn()
+              .flatMap(live -> review.item(action.parent()))
+              .flatMap(entries::recommend);
+      entries.agree(action, Objects.requireNonNull(selected.get(action.id())), recommendation);
+    }
+    // A plan made elsewhere may have no measures of success. That is flagged, not refused.
+    CommandOptions options = context.options().forFollowUp().with(Strictness.LENIENT);
+    new CaseCommandHandler(new CommandContext(context.request(), options))
+        .append(home.row(), home.journal(), entries.events);
+    return review.withItems(review.items().stream().map(entries::marked).toList());
+  }
+
+  /**
+   * Returns the reference of the review's log. Its title has no imported text, which may name
+   * someone.
+   */
+  private String actionLog(PastReview review) {
+    Optional<String> existing =
+        review.items().stream()
+            .flatMap(item -> item.tracked().stream())
+            .map(tracked -> tracked.in().reference())
+            .findFirst();
+    if (existing.isPresent()) {
+      return existing.get();
+    }
+    ReviewType type =
+        MeetingActionsMatter.typeIn(context.caller().framework())
+            .orElseThrow(ActionTracker::noActionLog);
+    String title =
+        review.countsAsReview()
+            ? "Imported action plan of a review referred in "
+                + ReportPeriod.monthOf(review.dates().received())
+            : "Imported action plan";
+    return new MeetingActionsMatter(context).openWithoutBody(type, title).reference();
+  }
+
+  private static RollbackException noActionLog() {
+    return RollbackException.refused(
+        Reason.integrity("actions", "Your policy has no action log for actions outside a case.")
+            .withRemedy(
+                "Add a type of business that holds meeting actions, or keep these actions as history for now."));
+  }
+
+  /** The entries for one case or matter, and the id that each imported item gets there. */
+  private static final class Entries {
+    private final RequestContext.OpenedCase home;
+    private final String review;
+    private final List<JournalEvent> events = new ArrayList<>();
+    private final Map<String, String> ids = new HashMap<>();
+
+    Entries(RequestContext.OpenedCase home) {
+      this.home = home;
+      this.review = JournalWriter.newest(home.assessment()).map(ReviewStatus::review).orElse("");
+    }
+
+    /** Returns a recommendation's id in the case; empty if it has since been withdrawn there. */
+    Optional<String> recommend(PastItem item) {
+      if (item.tracked().isPresent()) {
+        return item.tracked()
+            .map(PastItem.Tracked::action)
+            .filter(id -> home.assessment().plan().recommendation(id).isPresent());
+      }
+      if (!ids.containsKey(item.id())) {
+        String id = "recommendation-" + nextNumber(Recommended.class);
+        ids.put(item.id(), id);
+        events.add(
+            new Recommended(
+                id,
+                review,
+                Optional.empty(),
+                Map.of(Recommended.TEXT, new Value.Text(item.text()))));
+      }
+      return Optional.ofNullable(ids.get(item.id()));
+    }
+
+    void agree(PastItem item, Selected selected, Optional<String> recommendation) {
+      PastItem.Progress progress = item.progress();
+      LocalDate due =
+          selected
+              .due()
+              .or(progress::due)
+              .orElseThrow(
+                  () ->
+                      RollbackException.refused(
+                          Reason.input(
+                              "due",
+                              "Enter a due date for " + ImportRow.quote(item.text()) + ".")));
+      String id = "action-" + nextNumber(ActionAgreed.class);
+      ids.put(item.id(), id);
+      events.add(
+          new ActionAgreed(
+              id,
+              review,
+              Optional.empty(),
+              recommendation,
+              selected.agency().orElse(progress.agency()),
+              Optional.empty(),
+              due,
+              Map.of(
+                  ActionAgreed.TEXT,
+                  new Value.Text(item.text()),
+                  ActionAgreed.IMPORTED,
+                  new Value.YesNo(true))));
+      if (progress.status() == ActionSummary.Status.IN_PROGRESS) {
+        events.add(
+            new ActionReported(
+                id,
+                ActionReported.Progress.UNDER_WAY,
+                Map.of(
+                    ActionReported.TEXT,
+                    new Value.Text("In progress when the plan was imported."))));
+      }
+    }
+
+    PastItem marked(PastItem item) {
+      String id = ids.get(item.id());
+      return id == null ? item : item.trackedAs(new PastItem.Tracked(LiveCase.of(home.row()), id));
+    }
+
+    private long nextNumber(Class<? extends JournalEvent> kind) {
+      return Stream.concat(
+                  home.journal().entries().stream().map(JournalEntry::event), events.stream())
+              .filter(kind::isInstance)
+              .count()
+          + 1;
+    }
+  }
+}
