@@ -275,6 +275,9 @@ final class OwnTenantCrawl {
     if (route.equals("/kept/draft")) {
       return redirected("^.*/notes$", "/kept/draft");
     }
+    if (route.equals("/p/{partnership}/history")) {
+      return redirected("/history/removal$", "/history");
+    }
     if (route.endsWith("/proposals/{place}")) {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/proposals/1");
     }

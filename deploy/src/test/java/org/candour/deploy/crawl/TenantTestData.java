@@ -723,6 +723,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("pastItem", review.at("/actions/0/id").asText());
     all.put("contents", "reviews");
     all.put("disposal", "due");
+    all.put("history:selected", "");
     all.put("removePastReview:reason", "");
     all.put("removeAllHistory:reviews", "99999");
   }

@@ -102,6 +102,24 @@ class ImportedActionsTest {
   }
 
   @Test
+  void is_a_task_for_an_owner_who_cannot_open_its_log() throws Exception {
+    TenantUser owner = ReportingFixture.user("mk-together", "sunil-mehra");
+    String agency =
+        casework
+            .history()
+            .queries()
+            .read(owner, request -> request.caller().agencies().iterator().next())
+            .orElseThrow();
+    done(plan(",,Flag missed appointments.," + agency + ",1/3/2026,Open", TRACK, ""));
+
+    assertThat(casework.home().view(owner).orElseThrow().tasks().toString())
+        .contains("Flag missed appointments.");
+    assertThat(
+            casework.cases().view(owner, actions("Flag missed appointments.").get(0).reference()))
+        .isEmpty();
+  }
+
+  @Test
   void stays_history_until_it_is_chosen_and_has_an_owner_and_a_date() throws Exception {
     String review = pastReview("OLD 2");
     done(plan("OLD 2,,Revise the rota.,All agencies,TBC,Open", ImportChoices.NONE, ""));

@@ -39,10 +39,7 @@ final class ActionProgressParser {
     String agency = cells.choice(AGENCY, likely.isEmpty() ? cells.none(AGENCY) : likely).orElse("");
     boolean tracking = options.contains(HistoryTarget.TRACK);
     if (tracking && !row.has(AGENCY)) {
-      agency =
-          row.valueInSheet(AGENCY, "", cells.none(AGENCY))
-              .filter(id -> !id.equals(cells.none(AGENCY)))
-              .orElse("");
+      agency = cells.choiceForBlank(AGENCY).orElse("");
     }
     Optional<LocalDate> due = cells.day(DUE);
     Optional<Status> given =
@@ -94,10 +91,7 @@ final class ActionProgressParser {
       return Optional.of(Status.NOT_STARTED);
     }
     return ask && cells.row().line(DONE).isEmpty()
-        ? cells
-            .row()
-            .valueInSheet(STATUS, "", HistoryColumns.code(Status.NOT_RECORDED))
-            .flatMap(id -> constant(Status.values(), id))
+        ? cells.choiceForBlank(STATUS).flatMap(id -> constant(Status.values(), id))
         : Optional.empty();
   }
 

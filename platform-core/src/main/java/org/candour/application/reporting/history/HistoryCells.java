@@ -184,6 +184,15 @@ final class HistoryCells {
     return values.get(values.size() - 1).id();
   }
 
+  /** Returns what the user says of a sheet's rows that give no value; at first, the last value. */
+  Optional<String> choiceForBlank(String column) {
+    Optional<String> value = row.valueInSheet(column, "", none(column));
+    if (value.isEmpty()) {
+      unmatched(column, "");
+    }
+    return value.filter(id -> !id.equals(none(column)));
+  }
+
   private boolean names(String column, String value, String text) {
     return context.column(column).values().stream()
         .anyMatch(option -> option.id().equals(value) && option.label().equalsIgnoreCase(text));

@@ -132,21 +132,29 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         .orElse(0);
   }
 
-  /** Returns whether a saved import could not give some of its open actions to an owner. */
-  public static boolean leftOpenActions(ImportResult result) {
+  /**
+   * Returns the ids of the past reviews in which a saved import could not give every open action to
+   * an owner.
+   */
+  public static List<String> lackingOwners(ImportResult result) {
     return result.preview().selectedOptions().contains(HistoryTarget.TRACK)
-        && result.preview().parsedRows().stream()
-            .anyMatch(
-                row ->
-                    row instanceof HistoryChange change
-                        && change.after().openActions().stream()
-                            .anyMatch(action -> !action.progress().hasOwnerAndDueDate()));
+        ? HistoryChange.reviews(changes(result)).stream()
+            .filter(
+                review ->
+                    review.openActions().stream()
+                        .anyMatch(action -> !action.progress().hasOwnerAndDueDate()))
+            .map(PastReview::id)
+            .toList()
+        : List.of();
+  }
+
+  private static List<HistoryChange> changes(ImportResult result) {
+    return result.preview().parsedRows().stream().map(HistoryChange.class::cast).toList();
   }
 
   /** Returns whether a saved import gave any action to its owner. */
   public static boolean trackedActions(ImportResult result) {
-    return result.preview().parsedRows().stream()
-        .anyMatch(row -> row instanceof HistoryChange change && !change.toTrack().isEmpty());
+    return changes(result).stream().anyMatch(change -> !change.toTrack().isEmpty());
   }
 
   /** Makes open imported actions ordinary actions, and returns how many. */

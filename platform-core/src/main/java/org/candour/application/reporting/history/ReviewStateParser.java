@@ -53,7 +53,8 @@ record ReviewStateParser(HistoryCells cells, LocalDate today) {
       return State.FINISHED;
     }
     boolean dormant = !row.has(ENDED) && dates.end().plusYears(DORMANT_YEARS).isBefore(today);
-    return row.valueInSheet(STATUS, "", cells.none(STATUS))
+    return cells
+        .choiceForBlank(STATUS)
         .flatMap(ReviewStateParser::ofCode)
         .or(() -> before)
         .orElse(dormant ? State.FINISHED : State.UNFINISHED);

@@ -54,7 +54,7 @@ public class HistoryController extends AbstractController {
   public Response list(
       @QueryParam("disposal") @DefaultValue("") String disposal,
       @QueryParam("actions") @DefaultValue("") String actions,
-      @QueryParam("pastReview") @DefaultValue("") String review,
+      @QueryParam("selected") @DefaultValue("") String review,
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done) {
     Caller caller = caller();

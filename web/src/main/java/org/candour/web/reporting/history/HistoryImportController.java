@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
@@ -57,9 +58,10 @@ public class HistoryImportController extends AbstractController {
   }
 
   private static Response saved(Caller caller, ImportResult result) {
-    if (HistoryService.leftOpenActions(result)) {
+    List<String> lacking = HistoryService.lackingOwners(result);
+    if (!lacking.isEmpty()) {
       return PageResponses.redirectTo(
-          OpenActionsPage.url(caller), FlashMessage.HISTORY_NEEDS_OWNERS);
+          OpenActionsPage.url(caller, lacking), FlashMessage.HISTORY_NEEDS_OWNERS);
     }
     return HistoryService.trackedActions(result)
         ? PageResponses.redirectTo(OpenActionsPage.trackedUrl(caller), FlashMessage.HISTORY_TRACKED)

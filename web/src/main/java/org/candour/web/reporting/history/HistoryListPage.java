@@ -102,6 +102,9 @@ public record HistoryListPage(
   }
 
   public String heading() {
-    return Plural.groupedCount(total, "past review") + (onlyDue ? " due for disposal" : "");
+    boolean plans = rows.stream().anyMatch(row -> row.received().isEmpty());
+    return Plural.groupedCount(total, "past review")
+        + (plans ? (total == 1 ? " or plan" : " and plans") : "")
+        + (onlyDue ? " due for disposal" : "");
   }
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.request.Caller;
@@ -25,6 +26,7 @@ import org.candour.web.common.form.FormData;
  */
 public record OpenActionsPage(List<Row> rows, String action, List<Option> agencies) {
   private static final String ACTIONS = "actions";
+  private static final int REVIEWS_IN_URL = 40;
 
   /** One action. Its owner or due date is empty if the plan did not give one. */
   public record Row(
@@ -42,6 +44,13 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
     return HistoryListPage.url(caller) + "?actions=open";
   }
 
+  /** Returns the URL of the page with the actions of these past reviews selected. */
+  static String url(Caller caller, List<String> reviews) {
+    return url(caller)
+        + "&selected="
+        + reviews.stream().limit(REVIEWS_IN_URL).collect(Collectors.joining(","));
+  }
+
   static String trackedUrl(Caller caller) {
     return Urls.of("p", caller.user().partnership().value(), ACTIONS);
   }
@@ -51,14 +60,15 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
     return action.isEmpty() ? 0 : Math.min(rows.size(), HistoryService.MAX_TRACKED);
   }
 
-  /** Selects the actions of one past review or, for an empty id, all of them. */
-  FormData initialValues(String review) {
+  /** Selects the actions of the past reviews with these ids, which commas separate. */
+  FormData initialValues(String reviews) {
+    List<String> ids = List.of(reviews.split(",", -1));
     return FormData.empty()
         .with(
             ACTIONS,
             rows.stream()
                 .limit(selectable())
-                .filter(row -> review.isEmpty() || row.reviewId().equals(review))
+                .filter(row -> ids.contains(row.reviewId()))
                 .map(Row::id)
                 .toList());
   }

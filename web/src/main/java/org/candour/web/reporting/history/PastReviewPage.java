@@ -99,7 +99,7 @@ public record PastReviewPage(
       links.add(
           Link.to(
               "Give open actions to their owners",
-              OpenActionsPage.url(caller) + "&pastReview=" + review.id()));
+              OpenActionsPage.url(caller, List.of(review.id()))));
     }
     return links;
   }
@@ -174,7 +174,11 @@ public record PastReviewPage(
             .map(
                 tracked ->
                     base(caller)
-                        + Urls.of("cases", tracked.in().reference(), "actions", tracked.action()))
+                        + Urls.of(
+                            "cases",
+                            tracked.in().reference(),
+                            "actions",
+                            tracked.action().replace("action-", "")))
             .orElse(""));
   }
 

@@ -181,8 +181,8 @@ class HistoryPagesTest {
         .doesNotContain("<b>");
     assertThat(page.controls())
         .hasSize(2)
-        .allMatch(control -> control.error(page.initialValues("")).isPresent())
-        .noneMatch(control -> control.error(page.initialValues("another")).isPresent());
+        .allMatch(control -> control.error(page.initialValues("p")).isPresent())
+        .noneMatch(control -> control.error(page.initialValues("")).isPresent());
     assertThat(render("actions", OpenActionsPage.of(caller(false), reviews, DAY)))
         .contains("No date")
         .doesNotContain("agency-a");
