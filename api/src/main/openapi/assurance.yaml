@@ -435,6 +435,33 @@ paths:
           content:
             application/octet-stream:
               schema: { type: string, format: binary }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/participants/import:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The id of the course within the case or matter., schema: { type: string } }
+    post:
+      operationId: importParticipants
+      tags: [learning]
+      summary: Preview or import the participants of a course from a spreadsheet or Word table
+      description: >-
+        For those who may add to the course.
+        Without `save`, nothing changes. Repeating a request adds nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportRequest" }
+      responses:
+        "200":
+          description: What was imported, or would be.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HistoryImport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/learning:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -996,7 +1023,7 @@ components:
       properties:
         do: { type: string, enum: [add-participants] }
         review: { type: string, maxLength: 200 }
-        list: { type: string, description: "One line for each person: name, email address and optionally the address of their manager." }
+        list: { type: string, description: "One line for each person: name, email address and optionally the address of their manager. If there is a line of headings, the columns follow it." }
     SendSurvey:
       type: object
       description: Sends a survey and completes its step, or reminds those who have not replied.

@@ -319,6 +319,32 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/people/import:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: importPeople
+      tags: [people]
+      summary: Preview or import people from a spreadsheet or Word table
+      description: >-
+        For those who may invite people. Each new person is invited once, and a known person gets the roles that they lack.
+        Without a mail server, `links` has the invitation links.
+        Without `save`, nothing changes. Repeating a request adds nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportRequest" }
+      responses:
+        "200":
+          description: What was imported, or would be.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HistoryImport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/people:
     parameters:
       - $ref: "#/components/parameters/partnership"

@@ -5,6 +5,8 @@ import static org.candour.deploy.crawl.Role.DECIDER;
 import static org.candour.deploy.crawl.Role.UNIT;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.engine.learning.Course;
 
@@ -62,6 +64,16 @@ record CanaryLearning(CanaryCase subject) {
     onCase(
         subject.api() + "/cases/" + reference,
         "'add-participants', 'list': '$PARTICIPANT, participant@example.org'");
+    String importPath = "/cases/" + reference + "/reviews/review-1/participants/import";
+    subject.remember(
+        "URL for GET /p/{partnership}/cases/{reference}/reviews/{review}/participants/import",
+        "/p/" + subject.id("partnership") + importPath);
+    String list = "Name,Email\n" + subject.text(Canary.PARTICIPANT) + ",imported@example.org";
+    subject.post(
+        UNIT,
+        subject.api() + importPath,
+        "{'file': '%s', 'save': true}",
+        Base64.getEncoder().encodeToString(list.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Gives the newest course five replies. They are inserted, because links are only emailed. */

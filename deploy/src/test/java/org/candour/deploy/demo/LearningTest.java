@@ -37,6 +37,8 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
@@ -45,6 +47,8 @@ import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.messaging.mail.SurveyLinkIssuer;
 import org.candour.application.reviews.publication.ReleaseView;
+import org.candour.document.table.TableFile;
+import org.candour.document.table.TableReader;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent;
@@ -640,6 +644,32 @@ class LearningTest {
             .mapToObj(i -> "Person %d, p%d@%s, boss@%s\n".formatted(i, i, domain, domain))
             .collect(Collectors.joining());
     done(execute(user, reference, new LearningCommand.AddParticipants(REVIEW, list)));
+  }
+
+  @Test
+  void participants_are_imported_from_a_file_once() throws Exception {
+    String reference =
+        fixture.run(
+            TRAINER,
+            "- { matter: multi-agency-course, answers: { title: Imported, course-completed-on: '%s' } }"
+                .formatted(fixture.today()));
+    TableFile file =
+        TableReader.read(
+            "Email (manager),Name,Email\nboss@x.org,\"Lee, Ann\",ann@x.org\n,,bo@x.org\n,Cy,cy@"
+                .getBytes(StandardCharsets.UTF_8));
+    for (boolean first : List.of(true, false)) {
+      TableImport importer =
+          casework
+              .learning()
+              .participantImporter(
+                  casework.learning().view(TRAINER, reference).orElseThrow(), REVIEW)
+              .orElseThrow();
+      assertThat(done(importer.confirm(file, ImportChoices.NONE)).saved()).isEqualTo(first);
+    }
+    assertThat(learning(TRAINER, reference).course().orElseThrow().participants())
+        .extracting(
+            person -> String.join("|", person.name(), person.email(), person.managerEmail()))
+        .containsExactly("Lee, Ann|ann@x.org|boss@x.org", "|bo@x.org|");
   }
 
   @Test

@@ -128,7 +128,8 @@ public class InitialAppointmentService {
 
   private static Stream<JournalEvent> events(PartnershipJournal work, First first) {
     return Stream.of(
-        work.named(new PersonCommand.NamePerson(first.holds().person(), first.name())),
+        PartnershipJournal.named(
+            new PersonCommand.NamePerson(first.holds().person(), first.name())),
         work.appointed(first.holds()));
   }
 }

@@ -205,7 +205,7 @@ public record PartnershipJournal(
       return accountChange(change);
     }
     return command instanceof InvitationCommand.InvitePerson invitePerson
-        ? invited(invitePerson)
+        ? invited(invitePerson, now)
         : List.of(toEvent(command));
   }
 
@@ -242,7 +242,7 @@ public record PartnershipJournal(
   }
 
   /** Records the invitee under a provisional id, which is used until they accept. */
-  private List<JournalEvent> invited(InvitationCommand.InvitePerson invitePerson) {
+  static List<JournalEvent> invited(InvitationCommand.InvitePerson invitePerson, Instant now) {
     PersonId person = InvitedPerson.provisionalId(Ids.next(now));
     List<JournalEvent> all = new ArrayList<>();
     all.add(
@@ -255,16 +255,21 @@ public record PartnershipJournal(
           contactDetailsEvent(
               new PersonCommand.SayHowToReach(person, invitePerson.telephone(), Optional.empty())));
     }
-    all.add(
-        appointed(
-            new AppointmentCommand.Appoint(
-                person,
-                invitePerson.agency(),
-                invitePerson.holding(),
-                invitePerson.from(),
-                invitePerson.until(),
-                invitePerson.answers())));
+    all.add(roleGiven(person, invitePerson, now));
     return all;
+  }
+
+  /** Returns the event that gives a person the role in an invitation. */
+  static JournalEvent roleGiven(
+      PersonId person, InvitationCommand.InvitePerson invitation, Instant now) {
+    return new Appointed(
+        Ids.next(now),
+        person,
+        invitation.agency(),
+        invitation.holding(),
+        invitation.from(),
+        invitation.until(),
+        invitation.answers());
   }
 
   private static JournalEvent contactDetailsEvent(PersonCommand.SayHowToReach sayHowToReach) {
@@ -322,7 +327,7 @@ public record PartnershipJournal(
     return new Corrected(withdrawAppointment.place(), Corrected.WITHDRAWN, answers);
   }
 
-  JournalEvent named(PersonCommand.NamePerson namePerson) {
+  static JournalEvent named(PersonCommand.NamePerson namePerson) {
     Map<String, Value> answers = new HashMap<>();
     answers.put(PersonNamed.NAME, new Value.Text(namePerson.name()));
     namePerson

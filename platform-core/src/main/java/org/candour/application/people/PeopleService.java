@@ -13,6 +13,7 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
@@ -58,6 +59,18 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     return request.caller().canManageAccounts() && request.data().hasAccountRequests()
         ? PartnershipJournal.of(request).roster().pendingAccounts().size()
         : 0;
+  }
+
+  /**
+   * Starts an import of people. Empty unless the user may invite people.
+   *
+   * @param handOver whether invitation links are returned to pass on, instead of being emailed
+   */
+  public Optional<TableImport> importer(TenantUser user, boolean handOver) {
+    return queries
+        .read(user, request -> PeopleTarget.of(request, handOver))
+        .flatMap(target -> target)
+        .map(target -> new PeopleImport(runner, queries, user, target));
   }
 
   /** Executes a command on the partnership's people. */

@@ -67,6 +67,9 @@ public abstract class BuilderForm {
         return Optional.of(new CriterionForm(policy, parent));
       }
     }
+    if (NamesForm.edits(at)) {
+      return Optional.of(new NamesForm(policy, at));
+    }
     if (parent.isRoot()) {
       return forMember(policy, path, "");
     }

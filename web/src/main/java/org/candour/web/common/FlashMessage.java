@@ -148,7 +148,8 @@ public enum FlashMessage {
   AGENCIES_REMINDED(
       "Reminders are queued for the agencies that have a contact. Each gets at most one a day."),
   AGENCIES_NOT_EMAILED("Saved, but email is not set up. Contact the agencies yourself."),
-  PARTICIPANTS_ADDED("The participants have been added. A repeated address counts once."),
+  PARTICIPANTS_ADDED(
+      "The participants have been added, except any marked as absent. A repeated address counts once."),
   SURVEY_SENT("Everyone who has not replied will be emailed a link."),
   RELATIVE_ADDED("The person has been added to the family."),
   SHARED_TEXT_TO_CHECK(

@@ -56,6 +56,6 @@ public class AppointController extends AbstractController {
             .orElseThrow(NotFoundException::new);
     PersonId person =
         new AppointmentFormatter(view).person(data.text("who")).orElseThrow(NotFoundException::new);
-    return new AppointmentForm(person, view, caller, data);
+    return new AppointmentForm(person, view, caller, data).startingToday();
   }
 }

@@ -66,6 +66,14 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
       Control.dateTime("happened", "The appointment date")
           .required("Enter the date that the appointment was made");
 
+  /** Returns a copy whose first day is today, unless the form has sent one. */
+  AppointmentForm startingToday() {
+    return formData.fields().containsKey("from-day")
+        ? this
+        : new AppointmentForm(
+            person, view, caller, formData.with(FROM.name(), LondonTime.dayOf(view.now())));
+  }
+
   Response show() {
     return roleFlow().show(formData);
   }

@@ -16,7 +16,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
-import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
@@ -46,7 +45,6 @@ public class InviteController extends AbstractController {
         view -> PendingInvitationController.invitationResponse(view, form.caller(), request));
   }
 
-  /** The first day defaults to today. */
   private AppointmentForm open(FormData data) {
     Caller caller = caller();
     PeopleView view =
@@ -54,10 +52,6 @@ public class InviteController extends AbstractController {
             .view(user(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);
-    FormData dated =
-        data.fields().containsKey("from-day")
-            ? data
-            : data.with("from", LondonTime.dayOf(view.now()));
-    return new AppointmentForm(AppointmentForm.NEWCOMER, view, caller, dated);
+    return new AppointmentForm(AppointmentForm.NEWCOMER, view, caller, data).startingToday();
   }
 }

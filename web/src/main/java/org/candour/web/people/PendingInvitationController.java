@@ -36,6 +36,9 @@ public class PendingInvitationController extends AbstractController {
   @Inject PeopleService peopleService;
   @Inject EmailAvailability email;
 
+  /** View model of the page that shows a link to pass on. */
+  public record HandOverPage(InvitationLinkPage link, String people) {}
+
   /**
    * Redirects a GET, as after an expired session, to the people page, which lists the invitations.
    */
@@ -111,7 +114,8 @@ public class PendingInvitationController extends AbstractController {
                 PageResponses.show(
                     "people/link.vm",
                     PeopleUrls.subpage(caller, "Invitation link for " + link.name()),
-                    InvitationLinkPage.of(link, request)))
+                    new HandOverPage(
+                        InvitationLinkPage.of(link, request), PeopleUrls.people(caller))))
         .orElseGet(() -> PageResponses.redirectTo(PeopleUrls.people(caller), message));
   }
 }

@@ -25,6 +25,7 @@ import org.candour.web.common.Link;
 public record PeoplePage(
     List<Link> tabs,
     String add,
+    String importUrl,
     UncoveredWorkSection left,
     List<Row> holding,
     List<Row> others,
@@ -55,6 +56,7 @@ public record PeoplePage(
     return new PeoplePage(
         PeopleUrls.tabs(caller, view, ""),
         view.manages() ? PeopleUrls.people(caller) + "/invite" : "",
+        PeopleUrls.people(caller) + "/import",
         left,
         all.stream().filter(r -> !r.now().isEmpty()).toList(),
         all.stream().filter(r -> r.now().isEmpty()).toList(),

@@ -1,7 +1,9 @@
 package org.candour.web.people;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
 import org.candour.application.people.organisations.DirectoryView;
@@ -31,6 +33,19 @@ public final class PeopleUrls {
    */
   public static String person(Caller caller, PersonId person) {
     return people(caller) + "/person?who=" + Urls.encode(person.value());
+  }
+
+  /** Returns the invitation form with its role, agency and first day filled in. */
+  static String invite(Caller caller, String role, String agency, LocalDate from) {
+    return people(caller)
+        + String.format(
+            Locale.ROOT,
+            "/invite?what=%s&agency=%s&from-day=%d&from-month=%d&from-year=%d",
+            Urls.encode(role),
+            Urls.encode(agency),
+            from.getDayOfMonth(),
+            from.getMonthValue(),
+            from.getYear());
   }
 
   static String appoint(Caller caller, PersonId person) {

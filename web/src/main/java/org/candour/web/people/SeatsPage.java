@@ -1,5 +1,6 @@
 package org.candour.web.people;
 
+import jakarta.ws.rs.POST;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.AppointableRole;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
@@ -17,6 +19,7 @@ import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Vacancy;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 
@@ -27,7 +30,14 @@ import org.candour.web.common.ReasonView;
  * @param unheld the required posts that agencies have not filled, each with its rule
  */
 public record SeatsPage(
-    List<Link> tabs, String action, String day, List<BodyPart> bodies, List<ReasonView> unheld) {
+    List<Link> tabs, String action, String day, List<BodyPart> bodies, List<VacancyRow> unheld) {
+  /**
+   * A vacancy with its rule.
+   *
+   * @param invitations a link for each role that would fill it; none if the user may not invite, or
+   *     it is reserved for an invitee
+   */
+  public record VacancyRow(ReasonView reason, List<Link> invitations) {}
 
   /** The seats of one body. */
   public record BodyPart(String id, String name, int vacant, List<SeatRow> seats) {}
@@ -43,7 +53,7 @@ public record SeatsPage(
       String note,
       List<Link> members,
       List<Link> deputies,
-      List<ReasonView> vacancies) {}
+      List<VacancyRow> vacancies) {}
 
   static SeatsPage of(PeopleView view, Caller caller) {
     return new SeatsPage(
@@ -55,7 +65,16 @@ public record SeatsPage(
             .filter(b -> !b.seats().isEmpty())
             .toList(),
         view.unheld().stream()
-            .map(u -> vacancy(u.message(), u.rule().map(ReasonView::of)))
+            .map(
+                u ->
+                    new VacancyRow(
+                        vacancy(u.message(), u.rule().map(ReasonView::of)),
+                        invitations(
+                            List.of(new HoldsPost(u.post())),
+                            Optional.of(u.agency()),
+                            1,
+                            view,
+                            caller)))
             .toList());
   }
 
@@ -81,8 +100,45 @@ public record SeatsPage(
         holders(deputy::equals, view, caller),
         view.vacancies().stream()
             .filter(v -> v.body().equals(body.id()) && v.seat().equals(seat.id()))
-            .map(v -> vacancy(v.message(), v.rule().map(ReasonView::of)))
+            .map(
+                v ->
+                    new VacancyRow(
+                        vacancy(v.message(), v.rule().map(ReasonView::of)),
+                        invitations(rolesFor(v, seat), seat.agency(), v.places(), view, caller)))
             .toList());
+  }
+
+  private static List<Holding> rolesFor(Vacancy vacancy, Seat seat) {
+    return switch (vacancy.kind()) {
+      case POST -> seat.posts().stream().<Holding>map(HoldsPost::new).toList();
+      case PLACE -> List.of(new HoldsSeat(vacancy.body(), seat.id()));
+      case DEPUTY -> List.of(new Deputises(vacancy.body(), seat.id()));
+    };
+  }
+
+  private static List<Link> invitations(
+      List<Holding> roles, Optional<String> agency, int places, PeopleView view, Caller caller) {
+    long reserved =
+        held(view)
+            .filter(AppointmentStatus::awaitsAcceptance)
+            .map(AppointmentStatus::appointment)
+            .filter(
+                held ->
+                    roles.contains(held.holding())
+                        && agency.map(held.agency()::equals).orElse(true))
+            .count();
+    if (!view.manages() || reserved >= places || view.on().isBefore(LondonTime.dayOf(view.now()))) {
+      return List.of();
+    }
+    return AppointableRole.in(view.framework()).stream()
+        .filter(role -> role.fixed().filter(roles::contains).isPresent())
+        .map(
+            role ->
+                Link.to(
+                    role.label(),
+                    PeopleUrls.invite(
+                        caller, role.label(), agency.or(role::owner).orElse(""), view.on())))
+        .toList();
   }
 
   private static ReasonView vacancy(String message, Optional<ReasonView> rule) {

@@ -227,6 +227,13 @@ class PeoplePagesTest {
         view.vacancies().stream().mapToInt(v -> v.places()).sum(),
         page.bodies().stream().mapToInt(SeatsPage.BodyPart::vacant).sum());
     assertEquals(view.unheld().size(), page.unheld().size());
+    assertTrue(html.contains("/people/invite?what="), html);
+    assertFalse(
+        render(
+                "seats",
+                scenes.caller(),
+                SeatsPage.of(view(scenes.framework, false), scenes.caller()))
+            .contains("/invite"));
     assertEquals(!view.unheld().isEmpty(), html.contains("Roles that every agency must fill"));
   }
 
@@ -284,6 +291,7 @@ class PeoplePagesTest {
   void ask_for_role_and_dates_then_declarations_then_show_a_preview(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     AppointmentForm empty = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
+    assertEquals("16", empty.startingToday().formData().text("from-day"));
     String form = submitted(empty.roleFlow(), empty.formData());
     assertTrue(form.contains("Enter their role"), form);
     assertTrue(form.contains("Enter the first day"), form);

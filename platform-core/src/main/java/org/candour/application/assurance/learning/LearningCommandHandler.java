@@ -175,20 +175,10 @@ record LearningCommandHandler(
   }
 
   private List<JournalEvent> participants(LearningCommand.AddParticipants command) {
-    ParticipantListParser list =
-        new ParticipantListParser(
-            command.list(), journal().course(command.review()).participants());
-    if (!list.errors().isEmpty()) {
-      throw RollbackException.refused(list.errors());
-    }
-    if (list.added().size() > Course.MAX_PARTICIPANTS) {
-      throw refusal(
-          Reason.input(
-              "list",
-              "A course can have no more than " + Course.MAX_PARTICIPANTS + " participants."));
-    }
+    PastedAttendance list =
+        new PastedAttendance(command.list(), journal().course(command.review()).participants());
     List<JournalEvent> events = new ArrayList<>();
-    for (Course.Participant participant : list.added()) {
+    for (Course.Participant participant : list.participants()) {
       Map<String, Value> answers =
           new HashMap<>(
               Map.of(

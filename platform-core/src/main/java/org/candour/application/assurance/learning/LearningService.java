@@ -3,10 +3,12 @@ package org.candour.application.assurance.learning;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseFollowUp;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
@@ -81,6 +83,26 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
    */
   public void sendDueSurveys(PartnershipId partnership) {
     new SurveyScheduler(runner, queries, followUp).sendDue(partnership);
+  }
+
+  /**
+   * Starts an import of participants. Empty unless the review is a course that the reader may add
+   * to.
+   */
+  public Optional<TableImport> participantImporter(CaseLearning learning, String review) {
+    CaseView view = learning.caseView();
+    return learning
+        .review(review)
+        .filter(CaseLearning.OfReview::canRecord)
+        .flatMap(CaseLearning.OfReview::course)
+        .map(
+            course ->
+                new ParticipantImport(
+                    this,
+                    view.caller().user(),
+                    view.reference(),
+                    review,
+                    new ParticipantTarget(course.participants())));
   }
 
   public Outcome<CaseLearning> execute(

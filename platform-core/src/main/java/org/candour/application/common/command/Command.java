@@ -27,6 +27,7 @@ public sealed interface Command
         FileCommand,
         HistoryCommand,
         ImportOrganisations,
+        ImportPeople,
         JoinCommand,
         MailCommand,
         MeetingCommand,

@@ -20,6 +20,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.people.ContactEnroller;
 import org.candour.document.table.TableFile;
+import org.candour.domain.time.LondonTime;
 
 /** Imports organisations and their contacts into the directory, in one transaction. */
 record DirectoryImport(
@@ -32,7 +33,8 @@ record DirectoryImport(
 
   @Override
   public ImportPreview<Item> preview(TableFile file, ImportChoices choices) {
-    return imports().preview(file, new DirectoryTarget(directory), choices);
+    return imports()
+        .preview(file, new DirectoryTarget(directory, LondonTime.dayOf(queries.now())), choices);
   }
 
   @Override

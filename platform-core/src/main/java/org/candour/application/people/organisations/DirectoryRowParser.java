@@ -1,7 +1,10 @@
 package org.candour.application.people.organisations;
 
+import static org.candour.application.common.imports.ContactCells.email;
+import static org.candour.application.common.imports.ContactCells.telephone;
 import static org.candour.application.common.imports.ImportRow.quote;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,10 +17,9 @@ import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
+import org.candour.application.common.imports.RowStatus;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.form.FieldKind;
-import org.candour.engine.people.ContactDetails;
-import org.candour.engine.people.WorkEmailAddress;
 
 /**
  * Parses the rows of one file into organisations and contacts. An import never changes the details
@@ -30,6 +32,7 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
   private static final int MAX_CONTACTS = 50;
 
   private final boolean withContacts;
+  private final RowStatus status;
 
   /** The organisations in the directory and in earlier rows, by name key. */
   private final Map<String, OrganisationDetails> known = new HashMap<>();
@@ -39,7 +42,8 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
   private final Set<List<String>> knownContacts = new HashSet<>();
   private int contacts;
 
-  DirectoryRowParser(DirectoryView directory, boolean withContacts) {
+  DirectoryRowParser(DirectoryView directory, boolean withContacts, LocalDate today) {
+    this.status = new RowStatus(DirectoryTarget.STATUS, DirectoryTarget.CLOSED_ON, "Closed", today);
     this.withContacts = withContacts;
     directory
         .caller()
@@ -75,6 +79,9 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
 
   @Override
   public Optional<Item> parse(ImportRow row) {
+    if (status.leavesOut(row)) {
+      return Optional.empty();
+    }
     OrganisationDetails details =
         new OrganisationDetails(
             row.value(DirectoryTarget.AGENCY).orElse(""),
@@ -154,37 +161,6 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
       row.reject(column, quote(text) + " must be " + length + " characters or fewer.");
     }
     return text;
-  }
-
-  private static Optional<String> optional(ImportRow row, String column) {
-    return Optional.of(row.line(column))
-        .filter(text -> !text.matches("(?i)|n/a|none|not known|tbc"));
-  }
-
-  private static Optional<String> email(ImportRow row, String column) {
-    Optional<String> address = optional(row, column).map(WorkEmailAddress::extract);
-    address
-        .filter(text -> !WorkEmailAddress.isValid(text))
-        .ifPresent(
-            text ->
-                row.reject(
-                    column, quote(text) + " is not one email address, like name@example.org."));
-    return address;
-  }
-
-  private static Optional<String> telephone(ImportRow row, String column) {
-    Optional<String> number = optional(row, column);
-    if (number.filter(text -> text.matches("[1-9]\\d{9}")).isPresent()) {
-      row.guess(column, "A 0 is added to the telephone number, because spreadsheets drop it.");
-      return number.map(digits -> "0" + digits);
-    }
-    number
-        .filter(text -> !ContactDetails.isTelephoneNumber(text))
-        .ifPresent(
-            text ->
-                row.reject(
-                    column, quote(text) + " is not a telephone number, like 01632 960 001."));
-    return number;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.candour.application.people.organisations;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.common.command.ImportOrganisations;
@@ -10,7 +11,8 @@ import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportTarget;
 
 /** The directory as the target of an import. */
-record DirectoryTarget(DirectoryView directory) implements ImportTarget<ImportOrganisations.Item> {
+record DirectoryTarget(DirectoryView directory, LocalDate today)
+    implements ImportTarget<ImportOrganisations.Item> {
   static final String NAME = "name";
   static final String LOCATION = "location";
   static final String AGENCY = "agency";
@@ -19,6 +21,31 @@ record DirectoryTarget(DirectoryView directory) implements ImportTarget<ImportOr
   static final String CONTACT_NAME = "contact-name";
   static final String CONTACT_EMAIL = "contact-email";
   static final String CONTACT_TELEPHONE = "contact-telephone";
+  static final ImportColumn STATUS =
+      ImportColumn.optional(
+          "status",
+          "Open or closed",
+          "establishment status",
+          "organisation status",
+          "school status",
+          "practice status",
+          "location status",
+          "registration status",
+          "provider status",
+          "status code",
+          "open closed",
+          "open",
+          "active");
+  static final ImportColumn CLOSED_ON =
+      ImportColumn.optional(
+          "closed-on",
+          "Date closed",
+          "close date",
+          "closed date",
+          "closing date",
+          "closure date",
+          "deregistration date",
+          "end date");
 
   /** Off by default, because a contact is emailed and can then read the organisation's requests. */
   static final String INVITE_CONTACTS = "invite-contacts";
@@ -92,7 +119,9 @@ record DirectoryTarget(DirectoryView directory) implements ImportTarget<ImportOr
             "Contact’s telephone number",
             "contact phone",
             "dsl phone",
-            "mobile"));
+            "mobile"),
+        STATUS,
+        CLOSED_ON);
   }
 
   @Override
@@ -104,7 +133,7 @@ record DirectoryTarget(DirectoryView directory) implements ImportTarget<ImportOr
 
   @Override
   public RowParser<ImportOrganisations.Item> parser(Set<String> options) {
-    return new DirectoryRowParser(directory, options.contains(INVITE_CONTACTS));
+    return new DirectoryRowParser(directory, options.contains(INVITE_CONTACTS), today);
   }
 
   @Override

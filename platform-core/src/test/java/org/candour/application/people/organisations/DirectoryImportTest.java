@@ -119,6 +119,39 @@ class DirectoryImportTest {
   }
 
   @Test
+  void leaves_out_closed_organisations_so_that_a_successor_is_taken(TestStore db) throws Exception {
+    TableFile file =
+        csv(
+            """
+            EstablishmentName,EstablishmentStatus (code),EstablishmentStatus (name),CloseDate
+            Mill School,2,Closed,31-03-2015
+            Mill School,4,Proposed to open,
+            Mill School,3,"Open, but proposed to close",31-08-2040
+            Weir Surgery,,,20150331
+            Elm House,,Deregistered,
+            """);
+    SheetChoice nameOnly =
+        new SheetChoice(Optional.of(true), Optional.of(1), Optional.of(Map.of("A", "name")));
+    TableImport importer = importer(DirectoryFixture.on(db));
+
+    ImportPreview<?> preview =
+        importer.preview(file, new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of()));
+
+    assertThat(preview.taken()).extracting(row -> row.row()).containsExactly(4);
+    assertThat(preview.leftOut())
+        .extracting(RowMessage::message)
+        .contains(
+            "Column B: Closed: the list says “Closed”.", "Column D: Closed on 31 March 2015.");
+    assertThat(
+            importer
+                .preview(
+                    csv("Name,Status\nMill School,Closed"),
+                    new ImportChoices(Map.of(1, nameOnly), UNDER_SCHOOLS, Set.of()))
+                .taken())
+        .isEmpty();
+  }
+
+  @Test
   void is_only_for_the_business_unit(TestStore db) {
     DirectoryFixture unit = DirectoryFixture.on(db);
     unit.addSchool("Mill School", "jo");

@@ -26,6 +26,10 @@ public record LearningTarget(
         caller(), learning.caseView().reference(), review.id(), formName, item);
   }
 
+  public String participantImportUrl() {
+    return LearningUrls.participantImport(caller(), learning.caseView().reference(), review.id());
+  }
+
   public String tabUrl() {
     return LearningUrls.tab(caller(), learning.caseView().reference());
   }

@@ -45,6 +45,10 @@ public final class LearningUrls {
         + (item.isEmpty() ? "" : "&item=" + Urls.encode(item));
   }
 
+  static String participantImport(Caller caller, String reference, String review) {
+    return CaseHeader.url(caller, reference) + Urls.of("reviews", review, "participants", "import");
+  }
+
   /** Returns the sections of the partnership's Learning pages. */
   static List<Link> sections(Caller caller, boolean atLibrary) {
     List<Link> links =

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.InputGroup;
+import org.candour.config.builder.NamesForm;
 import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Constitution;
@@ -53,7 +54,10 @@ final class BuilderPageFactory {
     } else if (path.startsWith("ladders")) {
       usual = OverviewTable.ESCALATION.url(draft, "");
     } else {
-      usual = path.endsWith(".tests") ? draft.builderUrl(path) : draft.pathwayUrl(path);
+      usual =
+          path.endsWith(".tests") || NamesForm.edits(path)
+              ? draft.builderUrl(path)
+              : draft.pathwayUrl(path);
     }
     return draft.returnUrl(formData).orElse(usual);
   }
@@ -86,12 +90,16 @@ final class BuilderPageFactory {
         url(),
         draft.revisionToken(seen),
         draft.returnUrl(formData).map(draft::returnValue).orElse(""),
-        criteria ? draft.pathwayUrl(path) : returnUrl(draft, formData, path),
+        criteria ? draft.pathwayUrl(path) : cancelUrl(),
         summary.map(SettingsSummary::rows).orElse(List.of()),
         form.inputs(formData::all).stream().map(group -> group(group, views)).toList(),
         buttons(),
         links(),
         summary.map(SettingsSummary::preview).orElse(List.of()));
+  }
+
+  private String cancelUrl() {
+    return NamesForm.edits(path) ? draft.chaptersUrl() : returnUrl(draft, formData, path);
   }
 
   private String url() {

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.candour.config.builder.NamesForm;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditTarget;
@@ -49,6 +50,13 @@ public class PolicySectionController extends AbstractController {
       @QueryParam("saved") @DefaultValue("") String revision, @Context UriInfo here) {
     SectionEditRequest request = SectionEditRequest.of(new FormData(here.getQueryParameters()));
     OpenDraft draft = drafts.open(caller(), request);
+    String list = request.at().replaceFirst("\\..*", "");
+    if (NamesForm.edits(list)
+        && revision.matches("[0-9]{1,6}")
+        && draft.frameworkErrors().isEmpty()) {
+      return PageResponses.redirectTo(
+          OpenDraft.withSaved(draft.builderUrl(list), Integer.parseInt(revision)));
+    }
     if (!revision.isEmpty()) {
       return PageResponses.show(
           "policy/parts/saved.vm",

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
+import org.candour.config.builder.NamesForm;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyEditForm;
@@ -118,7 +119,7 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
     boolean replaced =
         adding
             ? steps || at.equals("bodies") || at.equals("ladders")
-            : at.endsWith(".asks") && rule.isEmpty();
+            : NamesForm.edits(at) || (at.endsWith(".asks") && rule.isEmpty());
     return replaced ? Optional.of(draft.builderUrl(at)) : Optional.empty();
   }
 }

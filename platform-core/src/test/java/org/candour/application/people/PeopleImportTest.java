@@ -1,0 +1,220 @@
+package org.candour.application.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.messaging.mail.MailFailure;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.document.table.TableFile;
+import org.candour.document.table.TableReader;
+import org.candour.document.table.UnreadableTableException;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.NominatedGroupFixture;
+import org.candour.engine.people.Roster;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Importing people")
+class PeopleImportTest {
+  private static final String HEADINGS = "Name|Email|Agency|Roles|Interest|Last day\n";
+  private static final String BO =
+      "Bo Li|bo@x.org|Northshire ICB|Designated Nurse, Lay member, Members' Group|no\n";
+
+  /** A partnership whose business manager is Ann. */
+  private record Unit(TestStore db) {
+    static Unit on(TestStore db) {
+      AppointmentCommand.Appoint manager =
+          new AppointmentCommand.Appoint(
+              new PersonId("ann"),
+              "council",
+              new HoldsPost("manager"),
+              LondonTime.dayOf(TestStore.NOW),
+              Optional.empty(),
+              Map.of());
+      new InitialAppointmentService(db.store(), cache(), () -> TestStore.NOW)
+          .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", manager)));
+      return new Unit(db);
+    }
+
+    Casework casework() {
+      return new Casework(db.store(), cache(), () -> TestStore.NOW);
+    }
+
+    TenantUser user(String person) {
+      return new TenantUser(db.here(), new PersonId(person));
+    }
+
+    TableImport importer(boolean handOver) {
+      return casework().people().importer(user("ann"), handOver).orElseThrow();
+    }
+
+    ImportResult save(String rows) throws UnreadableTableException {
+      return done(importer(true).confirm(table(rows), ImportChoices.NONE));
+    }
+
+    Roster roster() {
+      return casework().people().view(user("ann"), Optional.empty()).orElseThrow().roster();
+    }
+
+    void accept(String person, IssuedInvitationLink link) {
+      done(
+          casework()
+              .invitationAcceptance()
+              .acceptInvitation(
+                  user(person),
+                  AccountProfile.fromClaims(
+                      Map.of("email", person + "@x.org", "email_verified", true)),
+                  link.secret()));
+    }
+
+    void end(Holding role) {
+      String id =
+          roster().held().stream()
+              .filter(held -> held.appointment().holding().equals(role))
+              .findFirst()
+              .orElseThrow()
+              .id();
+      done(
+          casework()
+              .people()
+              .execute(
+                  user("ann"),
+                  new AppointmentCommand.EndAppointment(
+                      id, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()),
+                  CommandOptions.now()));
+    }
+  }
+
+  private static ReferenceDataCache cache() {
+    return new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+  }
+
+  private static TableFile table(String rows) throws UnreadableTableException {
+    return TableReader.read((HEADINGS + rows).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    return ((Outcome.Done<T>) outcome).result();
+  }
+
+  private static List<String> leftOut(ImportResult result) {
+    return result.preview().leftOut().stream()
+        .skip(1)
+        .map(ImportPreview.RowMessage::message)
+        .toList();
+  }
+
+  @Test
+  void invites_a_person_once_and_gives_no_role_until_they_accept(TestStore db) throws Exception {
+    Unit unit = Unit.on(db);
+    String rows = BO + "Li, Bo|BO@x.org|Northshire Schools|\n";
+    TableImport otherWindow = unit.importer(true);
+
+    ImportResult result = unit.save(rows);
+
+    assertThat(result.links()).hasSize(1);
+    assertThat(unit.roster().appointments().all()).hasSize(1);
+    assertThat(leftOut(unit.save(rows))).containsOnly("Already invited, with these roles.");
+    assertThat(otherWindow.confirm(table(rows), ImportChoices.NONE))
+        .isInstanceOf(Outcome.Refused.class);
+    unit.accept("bo", result.links().get(0));
+    assertThat(
+            unit.roster()
+                .appointments()
+                .heldBy(new PersonId("bo"), LondonTime.dayOf(TestStore.NOW)))
+        .extracting(Appointment::holding)
+        .containsExactlyInAnyOrder(
+            new HoldsPost("nurse"), NominatedGroupFixture.LAY, new WorksFor("schools"));
+    assertThat(unit.casework().people().importer(unit.user("bo"), true)).isEmpty();
+  }
+
+  @Test
+  void says_why_each_bad_row_is_left_out_and_saves_the_rest(TestStore db) throws Exception {
+    List<List<String>> cases =
+        List.of(
+            List.of(BO.strip(), "Already in an earlier row"),
+            List.of("Cy|bo@x.org|icb", "Bo Li has this email address"),
+            List.of("Bo Li|bo.li@x.org|icb", "not with this email address"),
+            List.of("Ann Carter|ann@x.org|police", "already in the partnership"),
+            List.of("Cy|cy@x,org|icb", "is not one email address"),
+            List.of("Cy||icb", "Enter their work email address"),
+            List.of("Cy|cy@x.org|Coastguard", "not one of your agencies"),
+            List.of("Cy|cy@x.org|icb|Agency contact; Manager", "“Manager” does not name one role"),
+            List.of("Cy|cy@x.org|icb|Agency contact; Lay member|no", "It is given to Bo Li"),
+            List.of("Cy|cy@x.org|icb|Deputy: Lay member|yes", "not eligible"),
+            List.of("Cy|cy@x.org|icb|Deputy: Lay member", "needs an answer"),
+            List.of("Cy|cy@x.org|icb|Chief Constable", "only open to staff of"),
+            List.of("Cy|cy@x.org|icb|Clinician", "can only be made by"),
+            List.of("Cy|cy@x.org|icb|||1/2/2020", "Left on 1 February 2020"));
+    Unit unit = Unit.on(db);
+
+    ImportResult result =
+        unit.save(BO + cases.stream().map(each -> each.get(0)).collect(Collectors.joining("\n")));
+
+    assertThat(leftOut(result))
+        .zipSatisfy(cases, (message, each) -> assertThat(message).contains(each.get(1)));
+    assertThat(unit.roster().people()).hasSize(2);
+  }
+
+  @Test
+  void warns_of_a_shared_post_wide_access_and_an_unusual_address(TestStore db) throws Exception {
+    ImportResult result =
+        Unit.on(db)
+            .save(
+                "Bo|bo@x.org|council|Chief Executive\nCy|cy@x.org|council|Chief Executive\nDi|di@x.ogr|council|Business Manager");
+    assertThat(result.preview().guesses().toString())
+        .contains("already given to Bo", "ends in x.ogr", "Di can read cases");
+  }
+
+  @Test
+  void an_old_list_restores_neither_an_ended_role_nor_a_leaver(TestStore db) throws Exception {
+    Unit unit = Unit.on(db);
+    unit.accept("bo", unit.save(BO).links().get(0));
+    unit.end(NominatedGroupFixture.LAY);
+    assertThat(leftOut(unit.save(BO))).singleElement().asString().contains("has ended");
+    unit.end(new HoldsPost("nurse"));
+    assertThat(leftOut(unit.save(BO))).singleElement().asString().contains("who has left");
+  }
+
+  @Test
+  void an_invitation_waits_for_a_mail_server_that_is_down(TestStore db) throws Exception {
+    assertThat(done(Unit.on(db).importer(false).confirm(table(BO), ImportChoices.NONE)).links())
+        .isEmpty();
+    MailOutbox outbox = new MailOutbox(db.store(), cache(), () -> TestStore.NOW.plusSeconds(1));
+    outbox.markFailed(outbox.next(db.here()).orElseThrow(), MailFailure.AWAY);
+
+    MailOutbox later = new MailOutbox(db.store(), cache(), () -> TestStore.NOW.plusSeconds(3600));
+    RenderedMail mail = later.next(db.here()).orElseThrow();
+    later.markSent(mail);
+
+    assertThat(mail.address()).isEqualTo("bo@x.org");
+    assertThat(later.next(db.here())).isEmpty();
+  }
+}

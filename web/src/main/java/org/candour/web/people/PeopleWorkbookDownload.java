@@ -1,0 +1,35 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.candour.application.people.PeopleListChoices;
+import org.candour.application.people.PeopleService;
+import org.candour.application.people.PeopleView;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+import org.candour.web.common.AbstractController;
+
+/** Downloads a blank list of people to fill in and import. */
+@Path("p/{partnership}/people/workbook")
+@RequestScoped
+public class PeopleWorkbookDownload extends AbstractController {
+  @Inject PeopleService peopleService;
+
+  @GET
+  @Heavy
+  public Response download() {
+    PeopleView view =
+        peopleService
+            .view(user(), Optional.empty())
+            .filter(PeopleView::manages)
+            .orElseThrow(NotFoundException::new);
+    return DownloadResponses.workbook(
+        new SpreadsheetDownload("people", new PeopleWorkbook(PeopleListChoices.of(view))));
+  }
+}
