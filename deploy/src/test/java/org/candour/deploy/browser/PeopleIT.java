@@ -72,7 +72,7 @@ class PeopleIT extends BrowserTest {
     page.locator("a[role=button]:has-text('Appoint')").click();
     v.press("Continue");
     v.assertShows("Enter their role");
-    v.assertShows("Enter the first day");
+    assertEquals(TODAY.getDayOfMonth(), Integer.parseInt(page.inputValue("[name=from-day]")));
     checkPage(page, "people-appoint", narrow);
     v.answer("what", "seat:rapid-review-meeting:police");
     v.date("from", TODAY);

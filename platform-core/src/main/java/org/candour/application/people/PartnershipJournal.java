@@ -205,7 +205,7 @@ public record PartnershipJournal(
       return accountChange(change);
     }
     return command instanceof InvitationCommand.InvitePerson invitePerson
-        ? invited(invitePerson, now)
+        ? invited(InvitedPerson.provisionalId(Ids.next(now)), invitePerson, now)
         : List.of(toEvent(command));
   }
 
@@ -242,8 +242,8 @@ public record PartnershipJournal(
   }
 
   /** Records the invitee under a provisional id, which is used until they accept. */
-  static List<JournalEvent> invited(InvitationCommand.InvitePerson invitePerson, Instant now) {
-    PersonId person = InvitedPerson.provisionalId(Ids.next(now));
+  static List<JournalEvent> invited(
+      PersonId person, InvitationCommand.InvitePerson invitePerson, Instant now) {
     List<JournalEvent> all = new ArrayList<>();
     all.add(
         named(

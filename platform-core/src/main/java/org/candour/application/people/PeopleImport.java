@@ -59,24 +59,22 @@ record PeopleImport(CommandRunner runner, QueryRunner queries, TenantUser user, 
   }
 
   private List<IssuedInvitationLink> save(CommandContext context, ImportPeople command) {
-    PlannedAppointments plan = PlannedAppointments.none(context);
-    for (InvitePerson role : command.roles()) {
-      plan = plan.plus(role);
-    }
+    List<JournalEvent> events = PlannedAppointments.none(context).eventsFor(command.roles());
     PartnershipJournal journal = PartnershipJournal.of(context.request());
     PartnershipData.StoredJournal after =
         journal.append(
-            journal.journal(),
-            context.proposal(plan.events()),
-            false,
-            context.caller().framework());
+            journal.journal(), context.proposal(events), false, context.caller().framework());
     context.data().invalidateNames();
     Roster roster = Engine.roster(after.entries(), Instant.MAX);
     List<IssuedInvitationLink> links = new ArrayList<>();
-    for (JournalEvent event : plan.events()) {
+    for (JournalEvent event : events) {
       if (event instanceof PersonInvited invited) {
         PersonId person = invited.person();
-        String recipient = plan.nameOf(person) + " (" + roster.address(person).orElseThrow() + ")";
+        String recipient =
+            PartnershipJournal.nameOf(roster, person)
+                + " ("
+                + roster.address(person).orElseThrow()
+                + ")";
         PeopleService.deliver(
                 context, roster.invitation(person).orElseThrow(), recipient, target.handOver())
             .ifPresent(links::add);

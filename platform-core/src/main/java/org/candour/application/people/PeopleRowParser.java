@@ -29,7 +29,7 @@ import org.candour.engine.people.InvitedPerson;
  */
 final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>> {
   /** Each role is validated against the whole journal, so the time grows faster than the list. */
-  private static final int MAX_ROLES = 200;
+  private static final int MAX_ROLES = 100;
 
   private final PeopleTarget target;
   private final RoleCells cells;

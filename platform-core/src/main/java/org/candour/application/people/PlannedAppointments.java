@@ -2,12 +2,17 @@ package org.candour.application.people;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.InvitationCommand.InvitePerson;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.Ids;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.journal.JournalEvent;
@@ -16,6 +21,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.WorkEmailAddress;
@@ -27,10 +33,8 @@ import org.candour.engine.validation.Proposal;
  * against those before it, so a preview refuses what saving would. Nothing is stored.
  *
  * @param request who is asking, and when
- * @param events what saving would append
  */
-record PlannedAppointments(
-    PeopleFile people, Roster roster, Proposal request, List<JournalEvent> events) {
+record PlannedAppointments(PeopleFile people, Roster roster, Proposal request) {
   static PlannedAppointments none(CommandContext context) {
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     return new PlannedAppointments(
@@ -39,8 +43,7 @@ record PlannedAppointments(
             .peopleFile(
                 JournalSubject.ofPartnership(context.partnership().value()), journal, false),
         Engine.roster(journal.entries(), Instant.MAX),
-        context.proposal(List.of()).notBefore(journal.entries()),
-        List.of());
+        context.proposal(List.of()).notBefore(journal.entries()));
   }
 
   /**
@@ -49,10 +52,7 @@ record PlannedAppointments(
    * @throws RollbackException if the engine refuses
    */
   PlannedAppointments plus(InvitePerson role) {
-    List<JournalEvent> added =
-        withAddress(role.address())
-            .map(person -> List.of(PartnershipJournal.roleGiven(person, role, request.now())))
-            .orElseGet(() -> PartnershipJournal.invited(role, request.now()));
+    List<JournalEvent> added = eventsFor(List.of(role));
     Proposal proposal =
         new Proposal(
             added, request.happened(), request.now(), request.by(), request.basis(), request.why());
@@ -62,8 +62,26 @@ record PlannedAppointments(
         new PeopleFile(
             people.subject(), journal, people.frameworks(), people.calendar(), false, false),
         Engine.roster(journal, Instant.MAX),
-        request,
-        Stream.concat(events.stream(), added.stream()).toList());
+        request);
+  }
+
+  /** Returns the events that give these roles, with one invitation for each new address. */
+  List<JournalEvent> eventsFor(List<InvitePerson> roles) {
+    Map<String, PersonId> invitees = new HashMap<>();
+    List<JournalEvent> events = new ArrayList<>();
+    for (InvitePerson role : roles) {
+      String key = role.address().toLowerCase(Locale.ROOT);
+      Optional<PersonId> known =
+          withAddress(role.address()).or(() -> Optional.ofNullable(invitees.get(key)));
+      if (known.isPresent()) {
+        events.add(PartnershipJournal.roleGiven(known.get(), role, request.now()));
+      } else {
+        PersonId invitee = InvitedPerson.provisionalId(Ids.next(request.now()));
+        invitees.put(key, invitee);
+        events.addAll(PartnershipJournal.invited(invitee, role, request.now()));
+      }
+    }
+    return events;
   }
 
   /** Leavers are left out, so that an old list never restores an account's access. */
@@ -74,6 +92,7 @@ record PlannedAppointments(
             person ->
                 roster
                     .address(person)
+                    .filter(address::equalsIgnoreCase)
                     .filter(own -> WorkEmailAddress.same(own, address))
                     .isPresent())
         .findFirst();

@@ -33,7 +33,17 @@ record PeopleContext(
     PeopleFile people,
     Framework framework,
     Framework current,
-    Proposal proposal) {
+    Proposal proposal,
+    Roster roster) {
+  /** Reads the roster once, because each event's checks ask for it several times. */
+  PeopleContext(
+      PeopleFile before,
+      PeopleFile people,
+      Framework framework,
+      Framework current,
+      Proposal proposal) {
+    this(before, people, framework, current, proposal, Roster.of(people.journal(), Instant.MAX));
+  }
 
   Instant now() {
     return proposal.now();
@@ -41,10 +51,6 @@ record PeopleContext(
 
   LocalDate today() {
     return LondonTime.dayOf(now());
-  }
-
-  Roster roster() {
-    return Roster.of(people.journal(), Instant.MAX);
   }
 
   /** Returns the roster as it would be without one entry. */

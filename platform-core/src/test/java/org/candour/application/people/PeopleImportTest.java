@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
@@ -184,13 +185,25 @@ class PeopleImportTest {
   }
 
   @Test
+  void takes_a_hundred_roles_at_a_time(TestStore db) throws Exception {
+    String rows =
+        IntStream.range(0, 101)
+            .mapToObj(i -> "Person " + i + "|p" + i + "@x.org|icb\n")
+            .collect(Collectors.joining());
+    Unit unit = Unit.on(db);
+    assertThat(unit.save(rows).links()).hasSize(100);
+    assertThat(unit.save(rows).links()).hasSize(1);
+  }
+
+  @Test
   void warns_of_a_shared_post_wide_access_and_an_unusual_address(TestStore db) throws Exception {
     ImportResult result =
         Unit.on(db)
             .save(
-                "Bo|bo@x.org|council|Chief Executive\nCy|cy@x.org|council|Chief Executive\nDi|di@x.ogr|council|Business Manager");
+                "Bo|bo@x.org|council|Chief Executive\nCy|cy@x.org|council|Chief Executive\nDi|di@x.ogr|council|Business Manager||3/4/2040");
     assertThat(result.preview().guesses().toString())
-        .contains("already given to Bo", "ends in x.ogr", "Di can read cases");
+        .contains(
+            "already given to Bo", "ends in x.ogr", "Di can read cases", "day before the month");
   }
 
   @Test

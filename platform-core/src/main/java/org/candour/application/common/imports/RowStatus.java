@@ -43,7 +43,7 @@ public record RowStatus(ImportColumn status, ImportColumn endDate, String ended,
       if (!CURRENT.matcher(words).matches()) {
         row.guess(status.id(), "The status " + quote(text) + " is taken to mean current.");
       }
-      day(row, endDate)
+      read(row, endDate)
           .filter(today::isAfter)
           .ifPresent(
               last -> row.reject(endDate.id(), ended + " on " + LondonTime.format(last) + "."));
@@ -60,6 +60,14 @@ public record RowStatus(ImportColumn status, ImportColumn endDate, String ended,
 
   /** Returns the date in a column, or the first day of a month or year. Rejects any other text. */
   public Optional<LocalDate> day(ImportRow row, ImportColumn column) {
+    if (row.cell(column.id()).isoDate().isEmpty()
+        && CellDateParser.order(row.line(column.id())) == CellDateParser.Order.EITHER) {
+      row.guess(column.id(), "The date is read with the day before the month.");
+    }
+    return read(row, column);
+  }
+
+  private Optional<LocalDate> read(ImportRow row, ImportColumn column) {
     String text = row.has(column.id()) ? row.line(column.id()) : row.unmatchedLine(column);
     if (NO_DATE.matcher(text).matches()) {
       return Optional.empty();
