@@ -90,7 +90,7 @@ bodies:
     name: Assembly
     rule: WS-A-01
     seats: { council: { name: Council, agency: council, places: 3, is: police }, force: { name: Force, agency: force, places: 3 } }
-    chair: not set
+    chair: { rule: WS-A-01, member: council, vice member: force }
     quorum: { rule: WS-A-01, online: counts, at least: half, of other seats: police, all of: [{ at least: 2, of whom at most: half, in seats: police, share is: of those needed }, { at least: 2, of: different agencies }, { at least: 1, of: local-authority }, { each of: police }, { all of: [{ at least: 1 }] }] }
     decides by: not set
     recommended way to decide: { adopted: no, voters: police, in the room only: no, weights: { council: 2 }, share is: of those present, hurdles: { at least: all, counts: weight } }

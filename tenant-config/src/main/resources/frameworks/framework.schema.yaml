@@ -40,7 +40,7 @@ x-key-groups:
   quorum requirements: [each of, all of, at least, more than, of, of seats, of other seats, of whom at most, in seats,
     share is]
   # The ways to choose a chair other than by one post.
-  chair selection: [one of, for, since, ends, rotates, every, interest passes it on, by case, otherwise]
+  chair selection: [member, one of, for, since, ends, rotates, every, interest passes it on, by case, otherwise]
   # Cleared when a body decides in another way.
   voting details: [hurdles, weights, share is, casting vote]
   # How often a body meets.
@@ -1840,6 +1840,12 @@ $defs:
         description: The post that chairs in the chair's absence, or the agency whose members can.
         $ref: '#/$defs/text'
         examples: [manager]
+      vice member:
+        title: Or, which member chairs in their absence?
+        x-names: [seats]
+        description: The seat whose member chairs in the chair's absence. Use it instead of vice.
+        $ref: '#/$defs/text'
+        examples: [health]
       if away:
         title: What if none of them can chair?
         description: States that no one else can chair if no eligible chair is present. By default, those present choose one.
@@ -1863,59 +1869,39 @@ $defs:
               examples: [director]
         else:
           if:
-            required: [one of]
+            required: [member]
           then:
             properties:
-              one of:
-                title: Which roles can chair?
-                x-names: [posts]
+              member:
+                title: Which member chairs?
+                x-names: [seats]
                 x-first: true
-                x-kind: One of several roles, for a fixed term
-                description: The posts of which any may chair.
-                $ref: '#/$defs/texts'
-                examples: ['[director, manager]']
-              for:
-                title: For how long?
-                description: How long one of them holds it.
-                type: string
-                pattern: ^[1-9][0-9]? (year|month)s?$
-                examples: [2 years]
-              since:
-                title: From which date?
-                description: When the current term started.
-                $ref: '#/$defs/day'
-                examples: ['2026-04-01']
-              ends:
-                title: Does the appointment end automatically?
-                description: Whether the term always or only normally ends on its end date. The default is always.
-                enum: [always, normally]
-                examples: [normally]
-            dependentRequired:
-              since: [for]
-              ends: [for]
+                x-kind: One of its members
+                description: The seat whose member chairs, with no further appointment.
+                $ref: '#/$defs/text'
+                examples: [police]
           else:
             if:
-              required: [rotates]
+              required: [one of]
             then:
               properties:
-                rotates:
-                  title: Who does the chair rotate between?
-                  x-names: [agencies, posts]
+                one of:
+                  title: Which roles can chair?
+                  x-names: [posts]
                   x-first: true
-                  x-kind: A rotating chair
-                  description: The agencies or posts that take the chair in turn.
+                  x-kind: One of several roles, for a fixed term
+                  description: The posts of which any may chair.
                   $ref: '#/$defs/texts'
-                  examples: ['[council, force]']
-                every:
-                  title: How long is each term?
-                  x-first: true
-                  description: How long each keeps it.
+                  examples: ['[director, manager]']
+                for:
+                  title: For how long?
+                  description: How long one of them holds it.
                   type: string
                   pattern: ^[1-9][0-9]? (year|month)s?$
-                  examples: [1 year]
+                  examples: [2 years]
                 since:
                   title: From which date?
-                  description: When the first of them began.
+                  description: When the current term started.
                   $ref: '#/$defs/day'
                   examples: ['2026-04-01']
                 ends:
@@ -1923,34 +1909,67 @@ $defs:
                   description: Whether the term always or only normally ends on its end date. The default is always.
                   enum: [always, normally]
                   examples: [normally]
-                interest passes it on:
-                  title: Does the chair pass on if they declare an interest in an item?
-                  description: Whether the chair passes to the next in turn for an item in which they have an interest. The
-                    default is no.
-                  $ref: '#/$defs/yes or no'
-                  examples: ['yes']
-              required: [every, since]
+              dependentRequired:
+                since: [for]
+                ends: [for]
             else:
-              properties:
-                by case:
-                  title: Who chairs in which cases
-                  x-first: true
-                  x-kind: It depends on the case
-                  description: Who chairs in which cases. The first matching line applies.
-                  anyOf:
-                    - $ref: '#/$defs/chair line'
-                    - type: array
-                      items:
-                        $ref: '#/$defs/chair line'
-                  examples: ['[{ when: { fact: likely }, post: director }]']
-                otherwise:
-                  title: Who chairs every other case?
-                  x-names: [posts]
-                  x-first: true
-                  description: The post that chairs every other case.
-                  $ref: '#/$defs/text'
-                  examples: [manager]
-              required: [otherwise]
+              if:
+                required: [rotates]
+              then:
+                properties:
+                  rotates:
+                    title: Who does the chair rotate between?
+                    x-names: [agencies, posts]
+                    x-first: true
+                    x-kind: A rotating chair
+                    description: The agencies or posts that take the chair in turn.
+                    $ref: '#/$defs/texts'
+                    examples: ['[council, force]']
+                  every:
+                    title: How long is each term?
+                    x-first: true
+                    description: How long each keeps it.
+                    type: string
+                    pattern: ^[1-9][0-9]? (year|month)s?$
+                    examples: [1 year]
+                  since:
+                    title: From which date?
+                    description: When the first of them began.
+                    $ref: '#/$defs/day'
+                    examples: ['2026-04-01']
+                  ends:
+                    title: Does the appointment end automatically?
+                    description: Whether the term always or only normally ends on its end date. The default is always.
+                    enum: [always, normally]
+                    examples: [normally]
+                  interest passes it on:
+                    title: Does the chair pass on if they declare an interest in an item?
+                    description: Whether the chair passes to the next in turn for an item in which they have an interest. The
+                      default is no.
+                    $ref: '#/$defs/yes or no'
+                    examples: ['yes']
+                required: [every, since]
+              else:
+                properties:
+                  by case:
+                    title: Who chairs in which cases
+                    x-first: true
+                    x-kind: It depends on the case
+                    description: Who chairs in which cases. The first matching line applies.
+                    anyOf:
+                      - $ref: '#/$defs/chair line'
+                      - type: array
+                        items:
+                          $ref: '#/$defs/chair line'
+                    examples: ['[{ when: { fact: likely }, post: director }]']
+                  otherwise:
+                    title: Who chairs every other case?
+                    x-names: [posts]
+                    x-first: true
+                    description: The post that chairs every other case.
+                    $ref: '#/$defs/text'
+                    examples: [manager]
+                required: [otherwise]
     unevaluatedProperties: false
 
   chair line:

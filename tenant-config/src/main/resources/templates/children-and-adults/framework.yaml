@@ -303,12 +303,14 @@ reviews:
         cites: "Children Act, section 16H"
         level: remind
         answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
         set by case: The law does not set a deadline. The partnership sets its own.
       decision:
         decision: Rapid review decision
         task: Record the decision
         done: Decision recorded
-        event: the safeguarding partners made their decision
+        event: the decision was made
         who: safeguarding-partners
         guidance:
           - "Also consider any concern about one agency's actions, a lack of agency involvement, the involvement of several areas, or an institutional setting."
@@ -682,12 +684,14 @@ reviews:
         cites: "Care Act, section 44"
         level: remind
         answers: { given: Information provided, nothing-held: No information held }
+        asks:
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
         set by case: The law does not set a deadline. The partnership sets its own.
       decision:
         decision: Safeguarding adults review decision
         task: Record the decision
         done: Decision recorded
-        event: the Safeguarding Adults Board made its decision
+        event: the decision was made
         who: adults-board
         stage: Decision
         rule: NA-A-01
@@ -917,7 +921,7 @@ reviews:
         decision: Decision on a full review
         task: Record the decision
         done: Decision recorded
-        event: the community safety partnership made its decision
+        event: the decision was made
         who: community-safety
         stage: Decision
         clock: Decision due

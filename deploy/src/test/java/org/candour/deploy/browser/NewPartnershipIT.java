@@ -122,8 +122,9 @@ class NewPartnershipIT extends BrowserTest {
     questions.first().locator("button:has-text('Leave it not set')").click();
     jo.assertShows("No change was made");
     assertEquals(open - 1, questions.count());
+    int assumptions = jos.locator("button:has-text('Confirm assumption')").count();
     jos.navigate(jos.url().replaceAll("/policy/.*", "/work"));
-    jo.assertShows("Finish setting up your policy: " + (open - 1) + " points to set or confirm");
+    jo.assertShows("Finish setting up your policy: " + assumptions + " assumptions to confirm");
   }
 
   @Test

@@ -86,6 +86,29 @@ class PolicyPartsIT extends BrowserTest {
     v.assertShows(before + " working days");
   }
 
+  @Test
+  void is_shown_a_question_before_being_told_to_answer_it() {
+    Page page = page();
+    BrowserUser v = writes(page, "kent", "Diane Whitlock");
+    finds(page, v, "working days", "working days");
+    Locator number =
+        page.locator("input[name='" + limit(page.locator("select[name$='.unit']").first()) + "']");
+    number.fill(number.inputValue() + "0");
+    v.press("Save");
+    v.open("/policy/draft/proposal");
+    // The page as it is while the examples are still running.
+    page.locator(".app-draft-question").evaluateAll("all => all.forEach(one => one.remove())");
+    v.answer("summary", "A longer deadline.");
+    v.press("Send for approval");
+
+    v.assertShows("The draft has not been sent yet");
+    v.assertShows("Is that intended?");
+    assertEquals(0, page.locator(".govuk-error-summary").count());
+    assertEquals("A longer deadline.", page.locator("[name=summary]").inputValue());
+    v.press("Send for approval");
+    v.assertShows("Select whether this result is intended");
+  }
+
   private static String limit(Locator unit) {
     return unit.getAttribute("name").replaceFirst("\\.unit$", "");
   }

@@ -265,7 +265,12 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
         queries
             .published(queries.base(draft))
             .filter(base -> !context.options().allowsGaps())
-            .map(base -> queries.texts().unexplainedDepartures(base.text(), written.text()))
+            .map(
+                base ->
+                    queries
+                        .texts()
+                        .unexplainedDepartures(
+                            base.text(), written.text(), context.options().strictness()))
             .orElse(List.of());
     if (!missing.isEmpty()) {
       throw RollbackException.refused(missing);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.rule.Citation;
@@ -27,6 +28,20 @@ public record Body(
   /** Returns the seat's own rule, falling back to the body's. */
   public Optional<Rule> ruleOf(Seat seat) {
     return seat.rule().or(() -> rule);
+  }
+
+  /** Returns whether any of these appointments makes its holder the member who chairs. */
+  public boolean isChairedThrough(List<Appointment> held) {
+    return chair.member().filter(seat -> isFilledThrough(seat, held)).isPresent();
+  }
+
+  /**
+   * Returns whether any of these appointments makes its holder a seat's member, and not its deputy.
+   */
+  public boolean isFilledThrough(Seat seat, List<Appointment> held) {
+    return SeatClaim.on(this, seat, held).stream()
+        .anyMatch(
+            claim -> claim.as() == AttendanceClass.MEMBER && claim.refusal(seat.name()).isEmpty());
   }
 
   public Optional<Seat> seat(String seatId) {

@@ -11,6 +11,7 @@ import org.candour.domain.rule.Sentence;
  * @param posts the posts that may chair; while case facts are unknown, all posts that are still
  *     possible
  * @param agency the agency whose turn it is
+ * @param seat the seat whose member chairs
  * @param mayStay the holders whose turn has ended but who may continue if a reason is given
  * @param vice the vice-chair, who chairs when no eligible chair is present
  * @param nobodyElse if true, no substitute may chair; otherwise the attendees choose one of their
@@ -20,6 +21,7 @@ public record Chair(
     State state,
     Set<String> posts,
     Optional<String> agency,
+    Optional<Seat> seat,
     String message,
     Set<ChairTurn> mayStay,
     Optional<Chair> vice,
@@ -31,7 +33,7 @@ public record Chair(
 
   /** Creates a chair with no vice-chair and no option to continue after the turn ends. */
   public Chair(State state, Set<String> posts, Optional<String> agency, String message) {
-    this(state, posts, agency, message, Set.of(), Optional.empty(), false);
+    this(state, posts, agency, Optional.empty(), message, Set.of(), Optional.empty(), false);
   }
 
   static Chair open(State state, String message) {
@@ -44,8 +46,20 @@ public record Chair(
     return new Chair(State.SET, posts, agency, message);
   }
 
+  static Chair of(Seat seat, String message) {
+    return new Chair(
+        State.SET,
+        Set.of(),
+        Optional.empty(),
+        Optional.of(seat),
+        message,
+        Set.of(),
+        Optional.empty(),
+        false);
+  }
+
   Chair withMayStay(Set<ChairTurn> others) {
-    return new Chair(state, posts, agency, message, others, vice, nobodyElse);
+    return new Chair(state, posts, agency, seat, message, others, vice, nobodyElse);
   }
 
   Chair withVice(Chair second) {
@@ -53,13 +67,13 @@ public record Chair(
         message
             + " If the chair is absent, the vice-chair takes over: "
             + Sentence.uncapitalise(second.message);
-    return new Chair(state, posts, agency, both, mayStay, Optional.of(second), nobodyElse);
+    return new Chair(state, posts, agency, seat, both, mayStay, Optional.of(second), nobodyElse);
   }
 
   /** Returns a copy for which the attendees may not choose a substitute. */
   Chair withoutSubstitute() {
     String both = message + " No one else can chair in their absence.";
-    return new Chair(state, posts, agency, both, mayStay, vice, true);
+    return new Chair(state, posts, agency, seat, both, mayStay, vice, true);
   }
 
   /** Whether the chair has been determined. */
@@ -75,6 +89,9 @@ public record Chair(
   public boolean allows(Attendee attendee) {
     return state == State.NOT_SET
         || attendee.posts().stream().anyMatch(posts::contains)
+        || (seat.isPresent()
+            && attendee.as() == AttendanceClass.MEMBER
+            && attendee.seat().equals(seat.map(Seat::id)))
         || (agency.isPresent()
             && attendee.as().seated()
             && attendee.terms().countsOrVotes()

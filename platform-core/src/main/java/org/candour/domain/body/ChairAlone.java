@@ -33,4 +33,9 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
     ruleDescriptions.add(RuleDescription.of("No one else can chair if the chair is absent."));
     return new RuleDescription(ruleDescription.message(), ruleDescriptions);
   }
+
+  @Override
+  public Optional<Seat> member() {
+    return chair.member();
+  }
 }

@@ -13,6 +13,7 @@ import org.candour.domain.rule.RuleDescription;
  */
 public sealed interface ChairRule
     permits ChairPost,
+        ChairMember,
         ChairOf,
         ChairOneOf,
         ChairByCase,
@@ -39,4 +40,9 @@ public sealed interface ChairRule
 
   /** Returns the post that must chair for the case, if there is exactly one. */
   Optional<String> post(Facts facts);
+
+  /** Returns the seat whose member always chairs, if there is one. */
+  default Optional<Seat> member() {
+    return Optional.empty();
+  }
 }

@@ -41,4 +41,9 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
             second.parts()));
     return new RuleDescription(first.message(), ruleDescriptions);
   }
+
+  @Override
+  public Optional<Seat> member() {
+    return chair.member();
+  }
 }

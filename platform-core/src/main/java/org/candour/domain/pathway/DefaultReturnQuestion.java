@@ -14,7 +14,7 @@ import org.candour.domain.form.PathwayQuestion;
  * It is optional, so it adds no rule.
  */
 public final class DefaultReturnQuestion {
-  private static final Field FIELD =
+  public static final Field FIELD =
       new Field(
           "what-is-known",
           "What information does your agency hold?",

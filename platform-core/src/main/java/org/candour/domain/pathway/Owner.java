@@ -176,6 +176,7 @@ public sealed interface Owner {
   private static boolean chairs(
       Body body, Chair chair, PersonId person, LocalDate day, ResolutionContext in) {
     return chair.posts().stream().anyMatch(in.appointments().postsOf(person, day)::contains)
+        || body.isChairedThrough(in.appointments().heldBy(person, day))
         || chair.agency().map(a -> sitsFor(a, body, person, day, in)).orElse(false);
   }
 

@@ -41,6 +41,12 @@ public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCo
         seated.computeIfAbsent(attendee.person(), person -> new ArrayList<>()).add(attendee);
       }
     }
+    // Someone who counts in one seat is not reported for also holding a seat that carries no
+    // weight.
+    out.removeIf(
+        uncounted ->
+            seated.containsKey(uncounted.attendee().person())
+                && !uncounted.attendee().terms().countsOrVotes());
     return new Headcount(seated.values().stream().map(CountedPerson::new).toList(), out);
   }
 

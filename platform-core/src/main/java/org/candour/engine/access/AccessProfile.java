@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.candour.domain.body.Body;
 import org.candour.domain.body.Register;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.SeatResolver;
@@ -64,6 +65,10 @@ public record AccessProfile(
         new SeatResolver(register, constitution.body(), ownAppointments)
             .carriedBy(person, day)
             .forEach(seat -> parties.add(code(constitution, seat, framework)));
+        Body body = constitution.body();
+        if (body.isChairedThrough(ownAppointments.heldBy(person, day))) {
+          parties.add(Parties.chair(body.id(), framework.version()));
+        }
       }
     }
     return new AccessProfile(person, day, authority.partnershipWidePost(person), parties);

@@ -161,7 +161,10 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     return readers;
   }
 
-  /** A step of the chair's makes the other members readers only if no post is named to chair. */
+  /**
+   * A step of the chair's makes the other members readers only if no post or seat is named to
+   * chair.
+   */
   private List<Party> readers(Involvement concern, AgencyParties agencies) {
     List<Party> chairs =
         concern.owner() instanceof Owner.ChairOf chair ? chair(chair, concern).toList() : List.of();
@@ -252,8 +255,18 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
         .map(
             rule ->
                 rule.chair(whole.facts(), LondonTime.dayOf(whole.about()), framework.register()))
-        .flatMap(chair -> chair.posts().stream().sorted())
-        .map(post -> post(post, concern));
+        .flatMap(
+            chair ->
+                Stream.concat(
+                    chair.posts().stream().sorted().map(post -> post(post, concern)),
+                    chair.seat().stream().map(seat -> member(owner.body(), seat, concern))));
+  }
+
+  private static Party member(String body, Seat seat, Involvement concern) {
+    return new Party(
+        Parties.chair(body, concern.framework().version()),
+        seat.name() + ": " + concern.why(),
+        Optional.empty());
   }
 
   /**

@@ -112,4 +112,9 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
   static String seat(String body, String seat, int version) {
     return "seat:" + body + "/" + seat + "@" + version;
   }
+
+  /** The code for the member whose seat chairs a body. Their deputy does not have it. */
+  static String chair(String body, int version) {
+    return seat(body, "*chair", version);
+  }
 }

@@ -111,7 +111,7 @@ public final class OwnerVacancyCheck {
       return false;
     }
     Chair chair = body.chair().chair(seats.facts(), day, seats.register());
-    return !chair.posts().isEmpty() || chair.agency().isPresent();
+    return !chair.posts().isEmpty() || chair.agency().isPresent() || chair.seat().isPresent();
   }
 
   private static Optional<Owner> owner(String code) {

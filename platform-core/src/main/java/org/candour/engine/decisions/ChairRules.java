@@ -47,6 +47,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
 
   private boolean givesChair(Appointment appointment) {
     return (appointment.holding() instanceof HoldsPost held && chair.posts().contains(held.post()))
+        || constitution.body().isChairedThrough(List.of(appointment))
         || (appointment.holding() instanceof HoldsSeat seat
             && seat.body().equals(constitution.body().id())
             && chair.agency().equals(Optional.of(appointment.agency())));
@@ -82,11 +83,17 @@ public record ChairRules(Constitution constitution, Chair chair) {
     return sitting.chairing().stream()
         .filter(attendee -> chair.mayBeChosen(attendee, sitting.present()))
         .findFirst()
-        .map(attendee -> chosen(attendee, chair.standsAside(sitting.aside())));
+        .map(attendee -> chosen(attendee, sitting));
   }
 
-  private String chosen(Attendee attendee, boolean aside) {
-    return (aside ? "The chair had an interest in this item. The " : "The chair was absent. The ")
+  private String chosen(Attendee attendee, Sitting sitting) {
+    boolean aside = chair.standsAside(sitting.aside());
+    // The record has the posts and agencies of those who withdrew, but not their seats.
+    String absence =
+        chair.seat().isPresent() && !sitting.aside().isEmpty()
+            ? "The chair was absent or had an interest in this item. The "
+            : "The chair was absent. The ";
+    return (aside ? "The chair had an interest in this item. The " : absence)
         + constitution.body().name()
         + " chose "
         + describeAttendee(attendee)

@@ -14,6 +14,7 @@ import java.util.Set;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.quorum.Headcount;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -341,5 +342,17 @@ class ChairTest {
     Chair chair = new ChairNotSet().chair(Facts.none(), DAY, REGISTER);
     assertEquals("The chair is not set in the policy.", chair.message());
     assertEquals(Optional.empty(), chair.refusal(holding("anywhere", "anything")));
+  }
+
+  @Test
+  void a_member_who_also_has_a_chairs_seat_without_a_vote_is_simply_counted() {
+    Attendee member = holding("council", "director");
+
+    assertEquals(
+        Headcount.of(List.of(member), attendee -> Optional.empty()),
+        Headcount.of(
+            List.of(asNonVoting(member), member),
+            attendee ->
+                attendee.terms().counts() ? Optional.empty() : Optional.of("does not count")));
   }
 }

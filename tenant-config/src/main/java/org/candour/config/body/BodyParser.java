@@ -31,13 +31,14 @@ public final class BodyParser {
     QuorumParser quorum = new QuorumParser(context);
     ChairParser chair = new ChairParser(context);
     VotingParser voting = voting(section);
+    Map<String, Seat> seats = section.subsections("seats", this::seat);
     Body body =
         new Body(
             section.id(),
             section.text("name"),
             section.texts("also called").stream().map(YamlNode.Text::text).toList(),
-            List.copyOf(section.subsections("seats", this::seat).values()),
-            chair.chair(section),
+            List.copyOf(seats.values()),
+            chair.chair(section, seats),
             rule.cites(),
             Optional.of(rule),
             new EligibilityParser(context).eligibility(section));

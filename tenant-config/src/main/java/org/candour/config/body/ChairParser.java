@@ -3,6 +3,7 @@ package org.candour.config.body;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.parser.CriterionParser;
@@ -14,6 +15,7 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.ChairAlone;
 import org.candour.domain.body.ChairByCase;
+import org.candour.domain.body.ChairMember;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.ChairOf;
 import org.candour.domain.body.ChairOneOf;
@@ -23,6 +25,7 @@ import org.candour.domain.body.ChairRule;
 import org.candour.domain.body.ChairTerm;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.body.ChairWithVice;
+import org.candour.domain.body.Seat;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.rule.Rule;
 
@@ -31,12 +34,14 @@ final class ChairParser {
   private final FrameworkParseContext context;
   private Optional<Rule> rule = Optional.empty();
   private boolean set;
+  private Map<String, Seat> seats = Map.of();
 
   ChairParser(FrameworkParseContext context) {
     this.context = context;
   }
 
-  ChairRule chair(YamlSection body) {
+  ChairRule chair(YamlSection body, Map<String, Seat> ofBody) {
+    seats = ofBody;
     ChairRule chair =
         body.required("chair").map(node -> chair(node, body)).orElse(new ChairNotSet());
     set = !(chair instanceof ChairNotSet);
@@ -65,6 +70,12 @@ final class ChairParser {
     rule = Optional.of(context.rules().of(section));
     ChairRule chair = chairOf(section);
     ChairRule both = section.has("vice") ? new ChairWithVice(chair, vice(section)) : chair;
+    if (section.has("vice member")) {
+      if (section.has("vice")) {
+        section.reportError(Kind.NOT_TOGETHER, "vice", "vice member");
+      }
+      both = new ChairWithVice(chair, member(section, "vice member"));
+    }
     return KeywordSet.IF_AWAY.of(section.optionalText("if away"), context.frameworkErrors())
         ? new ChairAlone(both)
         : both;
@@ -87,11 +98,23 @@ final class ChairParser {
     if (section.has("post")) {
       return new ChairPost(post(section, "post"));
     }
+    if (section.has("member")) {
+      return member(section, "member");
+    }
     if (section.has("one of")) {
       return new ChairOneOf(
           section.texts("one of").stream().map(this::post).toList(), term(section));
     }
     return section.has("rotates") ? rotates(section) : byCase(section);
+  }
+
+  private ChairRule member(YamlSection section, String key) {
+    Optional<YamlNode.Text> id = section.required(key).flatMap(section::text);
+    id.filter(text -> !seats.containsKey(text.text()))
+        .ifPresent(text -> context.names().reportUnresolved("seat", text, seats.keySet()));
+    return id.map(text -> seats.get(text.text()))
+        .<ChairRule>map(ChairMember::new)
+        .orElse(new ChairNotSet());
   }
 
   private ChairRule byCase(YamlSection section) {

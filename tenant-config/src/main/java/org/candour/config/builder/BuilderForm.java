@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.form.DefaultSource;
+import org.candour.config.form.DependentEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.FormField;
@@ -96,10 +98,15 @@ public abstract class BuilderForm {
   /** Changes the document, or records errors in the entries. Returns the path of what changed. */
   abstract PolicyPath apply(Entries entries, PolicyDocument document);
 
+  /** Adds the edits that follow from those that the form made. */
+  String complete(String edited) {
+    return DependentEdits.apply(policy, edited);
+  }
+
   /** Returns the values with which the form opens. */
   public final FormValues values() {
     FormValues values = new FormValues();
-    new SourceInputs(policy).fill(values);
+    DefaultSource.UNDATED.forEach(values::putAll);
     fill(values);
     return values;
   }
@@ -123,7 +130,7 @@ public abstract class BuilderForm {
     }
     String text;
     try {
-      text = document.text();
+      text = complete(document.text());
     } catch (IllegalArgumentException notEditable) {
       return new Result(
           List.of(

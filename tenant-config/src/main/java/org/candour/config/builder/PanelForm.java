@@ -2,7 +2,9 @@ package org.candour.config.builder;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -21,7 +23,7 @@ final class PanelForm extends BuilderForm {
   static final String NOT_SET = "not set";
 
   private static final String LIST = "member";
-  private static final String NEW_ROLE = "new role";
+
   private static final String CASTING = "majority with a casting vote";
   private static final List<PolicyFormOption> WAYS =
       PolicyFormOption.listOf(
@@ -57,12 +59,14 @@ final class PanelForm extends BuilderForm {
   private final PolicyNode panel;
   private final SourceInputs source;
   private final QuorumInputs quorum;
+  private final ChairInputs chair;
 
   PanelForm(EditablePolicy policy, String id) {
     super(policy);
     this.id = id;
     this.panel = root.get("bodies").get(id);
     this.source = new SourceInputs(policy);
+    this.chair = new ChairInputs(source, panel);
     this.quorum = new QuorumInputs(policy, root, panel);
   }
 
@@ -85,6 +89,7 @@ final class PanelForm extends BuilderForm {
           Stream.concat(seat.texts("agency").stream(), seat.texts("held by").stream()).toList();
       values.put(row.field("name"), seat.text("name"));
       values.put(row.field("from"), from.size() > 1 ? FormField.KEEP : String.join("", from));
+      chair.fill(values, row);
       values.put(row.field("places"), seat.text("places"));
       values.tick(
           row.field("deputy"),
@@ -93,8 +98,6 @@ final class PanelForm extends BuilderForm {
           row.field("adviser"),
           seat.text("votes").equals("no") && seat.text("counts").equals("no"));
     }
-    values.put("chair", current("chair", "post"));
-    values.put("vice", panel.get("chair").text("vice"));
     values.put(
         "voting",
         panel.get("decides by").has("casting vote") ? CASTING : current("decides by", "way"));
@@ -141,6 +144,7 @@ final class PanelForm extends BuilderForm {
                   FormField.text(row.field("name"), "Position"),
                   FormField.select(row.field("from"), "Organisation or role", from),
                   FormField.text(row.field("places"), "Places, if more than 1"),
+                  chair.input(row),
                   FormField.check(row.field("deputy"), "Can send a deputy"),
                   FormField.check(row.field("adviser"), "Adviser: no vote, not in the quorum")));
       if (!row.isNew()) {
@@ -153,35 +157,17 @@ final class PanelForm extends BuilderForm {
               "",
               row.isNew() ? "" : "bodies." + id + ".seats." + row.id()));
     }
-    List<PolicyFormOption> roles =
-        PolicyFormOption.withFirst(
-            NEW_ROLE, "A role that is not listed", policy.lexicon().options("posts"));
     return List.of(
         InputGroup.of(
             "about", "Name", List.of(FormField.text("name", "Name of the panel or group"))),
         new InputGroup(
             "members",
             "Members",
-            "List positions, such as “Designated nurse”. You appoint people to them once the policy is approved.",
+            "List positions, such as “Designated nurse”. You appoint people to them once the policy is approved. List the chair as a member too."
+                + chair.hint(),
             members,
             "Add more members",
             List.of()),
-        InputGroup.of(
-            "chair",
-            "Chair",
-            List.of(
-                FormField.select(
-                        "chair",
-                        "Who chairs?",
-                        PolicyFormOption.withFirst(NOT_SET, "Not set", roles))
-                    .withHint(
-                        "A chair who is not listed as a member joins without a vote, and does not count towards the quorum."),
-                FormField.text("chair-new", "Name of the chair’s role"),
-                FormField.select(
-                    "vice",
-                    "Who chairs in their absence?",
-                    PolicyFormOption.withFirst("", "Not set", roles)),
-                FormField.text("vice-new", "Name of the vice chair’s role"))),
         InputGroup.of("quorum", "Quorum", quorum.inputs()),
         InputGroup.of(
             "meetings",
@@ -205,13 +191,11 @@ final class PanelForm extends BuilderForm {
     } else {
       PolicyDocument.reword(changed, sentence(panel.text("name")), sentence(name));
     }
-    applyMembers(entries, changed);
+    Map<RowKey, PolicyNode> seats = applyMembers(entries, changed);
     KeyGroup.BODY_SETTINGS.keys().stream()
         .filter(key -> !changed.has(key))
         .forEach(key -> changed.set(key, NOT_SET));
-    if (entries.changed("chair", "vice")) {
-      applyChair(entries, document, changed);
-    }
+    chair.apply(entries, document, changed, seats);
     quorum.apply(entries, document, changed);
     if (entries.changed("voting")) {
       applyVoting(entries, document, changed);
@@ -222,14 +206,16 @@ final class PanelForm extends BuilderForm {
     return changed.path();
   }
 
-  private void applyMembers(Entries entries, PolicyNode changed) {
+  /** Returns the seat of each row that remains. */
+  private Map<RowKey, PolicyNode> applyMembers(Entries entries, PolicyNode changed) {
+    Map<RowKey, PolicyNode> seats = new LinkedHashMap<>();
     List<String> names = new ArrayList<>();
     Set<String> taken = new HashSet<>(panel.get("seats").keys());
     List<RowKey> rows = rows(entries);
     for (RowKey row : rows) {
       if (entries.ticked(row.field("remove"))) {
         changed.get("seats").remove(row.id());
-      } else if (!entries.isBlank(row, "name", "from", "places")) {
+      } else if (!entries.isBlank(row, "name", "from", "places", ChairInputs.FIELD)) {
         String from = entries.text(row.field("from"));
         boolean unnamed =
             row.isNew() && entries.text(row.field("name")).isEmpty() && !from.isEmpty();
@@ -240,12 +226,15 @@ final class PanelForm extends BuilderForm {
         String seatId = row.isNew() ? PolicyIdGenerator.of(name, taken) : row.id();
         names.add(name);
         taken.add(seatId);
-        applyMember(entries, row, changed.open("seats").open(seatId).set("name", name));
+        PolicyNode seat = changed.open("seats").open(seatId).set("name", name);
+        applyMember(entries, row, seat);
+        seats.put(row, seat);
       }
     }
     if (names.isEmpty() && (id.isEmpty() || !panel.get("seats").keys().isEmpty())) {
       entries.reject(rows.get(0).field("name"), "Enter at least one member");
     }
+    return seats;
   }
 
   private void applyMember(Entries entries, RowKey row, PolicyNode seat) {
@@ -294,57 +283,6 @@ final class PanelForm extends BuilderForm {
           key.equals("meetings") ? "remind" : "refuse");
     }
     return setting;
-  }
-
-  private void applyChair(Entries entries, PolicyDocument document, PolicyNode changed) {
-    if (entries.required("chair", "Select who chairs").equals(NOT_SET)) {
-      if (entries.changed("vice") && !entries.text("vice").isEmpty()) {
-        entries.reject(
-            "chair", "Select who chairs, or do not select anyone to chair in their absence");
-      }
-      changed.set("chair", NOT_SET);
-      return;
-    }
-    PolicyNode chair = setting(source, entries, document, changed, "chair", this::chairSentence);
-    if (!entries.is("chair", FormField.KEEP)) {
-      chair.remove(KeyGroup.CHAIR_SELECTION.keys());
-      chair.set("post", role(entries, document, "chair"));
-    }
-    chair.set("vice", role(entries, document, "vice"));
-    addSeatIfMissing(changed, chair.text("post"), "Chair");
-    addSeatIfMissing(changed, chair.text("vice"), "Vice chair");
-  }
-
-  /** Only members are invited to meetings, so a chair who is not one joins without a vote. */
-  private static void addSeatIfMissing(PolicyNode changed, String post, String name) {
-    PolicyNode seats = changed.get("seats");
-    if (!post.isEmpty()
-        && seats.keys().stream().noneMatch(key -> seats.get(key).texts("held by").contains(post))) {
-      boolean taken =
-          seats.keys().stream().anyMatch(key -> seats.get(key).text("name").equalsIgnoreCase(name));
-      String seatName = taken ? name + " (" + Sentence.ofId(post) + ")" : name;
-      changed
-          .open("seats")
-          .open(PolicyIdGenerator.of(seatName, new HashSet<>(seats.keys())))
-          .set("name", seatName)
-          .set("held by", post)
-          .set("votes", "no")
-          .set("counts", "no");
-    }
-  }
-
-  private String role(Entries entries, PolicyDocument document, String field) {
-    return entries.is(field, NEW_ROLE)
-        ? PartyChoices.add(entries, document, source, field + "-new", "posts")
-        : entries.text(field);
-  }
-
-  private String chairSentence(Entries entries) {
-    String role =
-        entries.is("chair", NEW_ROLE)
-            ? entries.text("chair-new")
-            : label(policy.lexicon().options("posts"), entries.text("chair"));
-    return "The " + role + " chairs the " + entries.text("name") + ".";
   }
 
   private void applyVoting(Entries entries, PolicyDocument document, PolicyNode changed) {

@@ -182,7 +182,8 @@ public final class PathwayStepForm extends BuilderForm {
                   BEFORE,
                   "Which steps must wait for this one?",
                   order.stepsExcept(id))
-              .withHint("Clear a step to run the two in parallel."));
+              .withHint(
+                  "Other steps run in parallel with it. Making a statutory step wait weakens a national rule, and needs a reason."));
     }
     return inputs;
   }
@@ -277,6 +278,7 @@ public final class PathwayStepForm extends BuilderForm {
       later.forEach(other -> changed.insertBefore(other, stepId));
       later.stream()
           .findFirst()
+          .or(() -> order.firstBelow(entries.all(AFTER)))
           .ifPresent(first -> document.placeAbove(stepsPath.child(stepId), stepsPath.child(first)));
       boolean laterStays =
           later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));

@@ -12,6 +12,7 @@ import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyIdGenerator;
+import org.candour.config.form.ReturnQuestions;
 import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.SectionNames;
 import org.candour.config.schema.KeyGroup;
@@ -34,7 +35,11 @@ final class QuestionsForm extends BuilderForm {
     super(policy);
     this.path = path;
     this.form = root.at(path);
-    this.askedQuestions = form.get("asks");
+    this.askedQuestions =
+        policy
+            .framework()
+            .map(framework -> ReturnQuestions.of(policy, framework, path))
+            .orElse(form.get("asks"));
   }
 
   /** Makes a question required, which in the policy means giving it a rule. */
@@ -161,7 +166,10 @@ final class QuestionsForm extends BuilderForm {
       }
       rows.add(
           new InputGroup.Row(
-              title, inputs, row.id(), row.isNew() ? "" : path + ".asks." + row.id()));
+              title,
+              inputs,
+              row.id(),
+              form.get("asks").has(row.id()) ? path + ".asks." + row.id() : ""));
     }
     groups.add(new InputGroup("questions", "Questions", "", rows, "Add more questions", List.of()));
     groups.add(new SourceInputs(policy).group(""));
@@ -202,6 +210,7 @@ final class QuestionsForm extends BuilderForm {
   @Override
   PolicyPath apply(Entries entries, PolicyDocument document) {
     PolicyNode changed = document.open(path);
+    changed.put("asks", askedQuestions.orEmpty().copy());
     if (asksForDetails()) {
       applyDetails(entries, document, changed);
     }
@@ -225,10 +234,26 @@ final class QuestionsForm extends BuilderForm {
       }
     }
     move(entries, changed.get("asks"));
+    String removeDefault = Entries.row(LIST, ReturnQuestions.DEFAULT).field("remove");
+    if (entries.ticked(removeDefault) && !changed.get("asks").hasKeys()) {
+      entries.reject(
+          removeDefault, "Add another question, or keep this one. A return needs at least one");
+    }
+    if (changed.get("asks").equals(askedQuestions)
+        && changed.get("asks").keys().equals(askedQuestions.keys())) {
+      changed.put(
+          "asks", form.get("asks").orEmpty()); // An unchanged default question stays unwritten.
+    }
     if (changed.get("asks").keys().isEmpty()) {
       changed.remove("asks");
     }
     return path.child("asks");
+  }
+
+  /** This form shows the default question, so its absence is the author's choice. */
+  @Override
+  String complete(String edited) {
+    return edited;
   }
 
   private void applyDetails(Entries entries, PolicyDocument document, PolicyNode changed) {

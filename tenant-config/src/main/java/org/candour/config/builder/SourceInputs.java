@@ -9,17 +9,12 @@ import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.RuleForm;
 import org.candour.config.tree.PolicyNode;
-import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
 /** The last part of a builder form: the source that new rules cite. Every field has a default. */
 record SourceInputs(EditablePolicy policy) {
   private static final List<PolicyFormOption> LEVELS =
       PolicyFormOption.withFirst("", "Use the usual setting", RuleDefaults.LEVELS);
-
-  void fill(FormValues values) {
-    RuleDefaults.source(policy, PolicyPath.ROOT).forEach(values::putAll);
-  }
 
   /**
    * Returns the controls.
@@ -36,9 +31,9 @@ record SourceInputs(EditablePolicy policy) {
     }
     List<PolicyFormOption> documents = new ArrayList<>(policy.documents());
     documents.addAll(
-        PolicyFormOption.listOf(NewSourceDocument.OWN, "Another document, not listed here"));
+        PolicyFormOption.listOf(NewSourceDocument.OWN, "A local decision or another document"));
     inputs.add(FormField.select(RuleForm.DOCUMENT, "Which document?", documents));
-    inputs.add(FormField.text(NewSourceDocument.NAME, "Name of the document"));
+    inputs.add(FormField.text(NewSourceDocument.NAME, "Name of the decision or document"));
     inputs.add(FormField.text(RuleForm.SECTION, "Which section? (optional)"));
     if (!usual.isEmpty()) {
       inputs.add(

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.form.PolicyFormOption;
@@ -108,6 +109,13 @@ record StepOrder(PolicyNode steps) {
           .forEach(next::add);
     }
     return seen.contains(id);
+  }
+
+  /** Returns the first step that is written below all of these and itself waits for something. */
+  Optional<String> firstBelow(List<String> links) {
+    List<String> ids = steps.keys();
+    int last = links.stream().mapToInt(link -> ids.indexOf(stepOf(link))).max().orElse(-1);
+    return ids.stream().skip(last + 1L).filter(id -> steps.get(id).has(AFTER)).findFirst();
   }
 
   /** Makes a step wait for a new one, in place of the links that the new step has taken over. */

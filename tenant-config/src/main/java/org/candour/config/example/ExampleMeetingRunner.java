@@ -9,8 +9,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Body;
 import org.candour.domain.body.Chair;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.AgendaEvent;
@@ -119,6 +121,22 @@ record ExampleMeetingRunner(ExampleRun run) {
     }
     Chair chair =
         constitution.body().chair().chair(run.facts(), run.today(), run.framework().register());
+    if (chair.seat().isPresent()) {
+      // Adding an absent member would change the quorum, so the next in line among those present
+      // chairs.
+      return Stream.concat(Stream.of(chair), chair.vice().stream())
+          .flatMap(
+              next ->
+                  meeting.present().keySet().stream()
+                      .filter(
+                          name ->
+                              chairsAsMember(name, next, constitution.body())
+                                  || canChair(name, next, meeting)))
+          .findFirst()
+          .or(() -> meeting.present().keySet().stream().sorted().findFirst())
+          .map(meeting::chairedBy)
+          .orElse(meeting);
+    }
     return turnout().people().stream()
         .filter(personName -> canChair(personName, chair, meeting))
         .min(Comparator.comparing(personName -> !meeting.present().containsKey(personName)))
@@ -131,6 +149,11 @@ record ExampleMeetingRunner(ExampleRun run) {
     boolean turn = chair.agency().isPresent() && chair.agency().equals(run.agencyOf(personName));
     return posts.stream().anyMatch(chair.posts()::contains)
         || (turn && meeting.present().containsKey(personName));
+  }
+
+  private boolean chairsAsMember(String personName, Chair chair, Body body) {
+    List<Appointment> held = run.appointments().heldBy(person(personName), run.today());
+    return chair.seat().filter(seat -> body.isFilledThrough(seat, held)).isPresent();
   }
 
   private JournalEvent arrival(

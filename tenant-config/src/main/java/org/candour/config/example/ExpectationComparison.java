@@ -272,6 +272,7 @@ final class ExpectationComparison {
             .orElseThrow(() -> new InvalidExampleException("No group meets in this example."));
     Set<String> chairs = new LinkedHashSet<>(chair.posts());
     chair.agency().ifPresent(chairs::add);
+    chair.seat().ifPresent(seat -> chairs.add(seat.id()));
     if (chair.state() != Chair.State.SET) {
       chairs.add(label(chair.state()));
     }

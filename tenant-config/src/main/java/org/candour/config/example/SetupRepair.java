@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -122,7 +123,21 @@ public final class SetupRepair {
         whole,
         whole.when(),
         whole.then().refused().orElse(Set.of()),
-        isContinued ? Set.of() : whole.rules());
+        isContinued ? Set.of() : testedRules(whole));
+  }
+
+  /** An example that expects a verdict on its quorum tests who attends, whichever rule applies. */
+  private Set<String> testedRules(Example example) {
+    Set<String> rules = new HashSet<>(example.rules());
+    if (example.then().meeting().quorum().isPresent()) {
+      for (Constitution body : framework.bodies().values()) {
+        Stream.concat(
+                body.quorumRule().stream(),
+                body.business().values().stream().flatMap(kind -> kind.quorumRule().stream()))
+            .forEach(rule -> rules.add(rule.id().value()));
+      }
+    }
+    return rules;
   }
 
   /**

@@ -3,10 +3,12 @@ package org.candour.config.form;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.framework.Framework;
 
 /** A policy being edited: its YAML text, its layout and the names of the items in it. */
 public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions lexicon) {
@@ -22,6 +24,11 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
   /** Returns the whole document, which is shared. Copy it before editing it. */
   public PolicyNode root() {
     return lexicon.root();
+  }
+
+  /** Returns as much of the framework as can be read. */
+  public Optional<Framework> framework() {
+    return ParsedDraft.of(yaml, UploadContext.unknown()).lenientFramework();
   }
 
   /** Returns a copy of the node at a path, which may be missing. */

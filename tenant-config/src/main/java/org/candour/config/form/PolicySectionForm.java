@@ -100,7 +100,7 @@ public record PolicySectionForm(
     Map<String, List<String>> shown = new LinkedHashMap<>();
     rule.ifPresent(ruleForm -> shown.putAll(ruleForm.currentValues()));
     if (rule.filter(ruleForm -> ruleForm.id().isEmpty()).isPresent()) {
-      shown.putAll(RuleDefaults.source(policy, at));
+      shown.putAll(DefaultSource.UNDATED);
       shown.put(RuleForm.LEVEL, List.of(RuleDefaults.level(part)));
     }
     if (isQuestion()) {

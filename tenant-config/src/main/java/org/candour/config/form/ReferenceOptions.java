@@ -130,7 +130,7 @@ public record ReferenceOptions(PolicyNode root) {
       case "its answers" -> ownAnswers(at, part);
       case "other questions" -> otherQuestions(at);
       case "facts" -> all(factsAt(at), "", n -> n, "");
-      case "business" -> business(at);
+      case "business", "seats" -> ofBody(at, kind);
       case "rules" -> rules();
       case "different agencies" ->
           Stream.of(new PolicyFormOption(kind, "From different organisations", ""));
@@ -264,13 +264,13 @@ public record ReferenceOptions(PolicyNode root) {
         : Stream.empty();
   }
 
-  private Stream<PolicyFormOption> business(PolicyPath at) {
+  private Stream<PolicyFormOption> ofBody(PolicyPath at, String collection) {
     Stream<PolicyNode> bodies =
         at.isBelow(PolicyPath.of("bodies"))
             ? Stream.of(root.get("bodies").get(at.segments().get(1)))
             : members("bodies");
     return bodies
-        .flatMap(body -> body.get("business").children().stream())
+        .flatMap(body -> body.get(collection).children().stream())
         .map(PolicyFormOption::of);
   }
 

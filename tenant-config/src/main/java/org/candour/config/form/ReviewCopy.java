@@ -1,5 +1,6 @@
 package org.candour.config.form;
 
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,14 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.tree.PolicyNode;
 import org.candour.domain.criteria.CaseSubject;
 
 /** Creates a review type from blank, or by copying an existing one. */
 public final class ReviewCopy {
   private static final String PREFIX = "reference prefix";
-  private static final String OWN_DOCUMENT = "Local procedures";
+
   private static final int PREFIX_LENGTH = 5;
 
   private ReviewCopy() {}
@@ -53,13 +53,9 @@ public final class ReviewCopy {
    * Adds a review type that has a referral form and no steps, under a rule of the partnership's
    * own.
    */
-  public static Added blank(EditablePolicy policy, String name, String category) {
-    List<String> national = policy.at(NationalRuleParser.DOCUMENTS).texts();
-    Optional<String> own =
-        policy.at("documents").keys().stream()
-            .filter(document -> !national.contains(document))
-            .findFirst();
-    String rule = PolicyIdGenerator.rule("LR-00", policy.rules());
+  public static Added blank(EditablePolicy policy, String name, String category, LocalDate today) {
+    String source = DefaultSource.decisionOf(today);
+    String rule = PolicyIdGenerator.rule(RuleDefaults.OWN_SERIES, policy.rules());
     PolicyNode referral = PolicyNode.empty();
     referral.put("rule", rule);
     List<String> facts =
@@ -75,16 +71,16 @@ public final class ReviewCopy {
     review.put("concept", category);
     review.put("rule", rule);
     review.put("says", "A case can be referred for: " + name + ".");
-    review.put("cites", own.orElse(OWN_DOCUMENT));
+    review.put("cites", source);
     review.put("level", "refuse");
     review.put("referral", referral);
     return add(
         policy,
         name,
         review,
-        own.isPresent()
+        policy.at("documents").has(source)
             ? List.of()
-            : List.of(new YamlEdit.Add("documents", Optional.of(OWN_DOCUMENT), OWN_DOCUMENT)));
+            : List.of(new YamlEdit.Add("documents", Optional.of(source), source)));
   }
 
   private static Added add(

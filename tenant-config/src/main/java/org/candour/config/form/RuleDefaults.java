@@ -1,9 +1,7 @@
 package org.candour.config.form;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdits;
@@ -63,27 +61,9 @@ public final class RuleDefaults {
         .orElse(OWN_SERIES);
   }
 
-  /**
-   * Returns the initial values of the source fields: the document last cited in the editor, or else
-   * by a neighbouring rule. A policy that has only national rules starts a document of its own.
-   */
-  public static Map<String, List<String>> source(EditablePolicy policy, PolicyPath at) {
-    List<String> own =
-        policy.rules().stream().filter(id -> !id.startsWith(NATIONAL_PREFIX)).toList();
-    Optional<String> latest =
-        own.stream()
-            .filter(id -> id.startsWith("LOCAL-"))
-            .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
-    Optional<String> cited =
-        Stream.of(latest.stream(), Stream.of(series(policy, at)), own.stream().limit(1))
-            .flatMap(ids -> ids)
-            .flatMap(id -> policy.ruleDefinitionPath(id).stream())
-            .map(path -> policy.at(path).text("cites").split(",", -1)[0])
-            .filter(policy.at("documents")::has)
-            .findFirst();
-    return Map.of(
-        RuleForm.DOCUMENT, List.of(cited.orElse(NewSourceDocument.OWN)),
-        NewSourceDocument.NAME, List.of(cited.isPresent() ? "" : "Local procedures"));
+  /** Returns whether a rule was numbered by the editor, in {@link #OWN_SERIES}. */
+  public static boolean isOwn(String rule) {
+    return rule.startsWith("LOCAL-");
   }
 
   /** Returns the submission with a proposed sentence, if the section needs a rule and has none. */

@@ -74,7 +74,8 @@ public final class PathwayGraph {
         .toList();
   }
 
-  private static Stream<After> neededLinks(Step step) {
+  /** Returns the links that must all be satisfied, without the alternatives. */
+  public static Stream<After> neededLinks(Step step) {
     Stream<After> own =
         Stream.concat(step.guard().after().stream(), step.guard().answered().stream());
     return step instanceof Step.Endorsement endorsement

@@ -21,8 +21,8 @@ import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The due dates of a sample case. Every date in its referral is the day of the referral, each step
- * is completed on its due date, and a step with no deadline is completed as soon as it can start. A
- * meeting is held {@link #WEEKS_TO_MEETING} weeks after the event that it follows.
+ * is completed on the last working day that meets its deadline, and nothing is counted from a step
+ * that has none. A meeting is held {@link #WEEKS_TO_MEETING} weeks after the event that it follows.
  */
 public final class SampleDates {
   public static final int WEEKS_TO_MEETING = 4;
@@ -40,13 +40,13 @@ public final class SampleDates {
   }
 
   /** Returns whether a step has a time limit that sets a due date. */
-  public static boolean hasDeadline(Step step) {
+  private static boolean hasDeadline(Step step) {
     return step.limits().stream().anyMatch(limit -> limit.shape().hasDeadline());
   }
 
   /**
-   * Returns a step's earliest due date; empty if it has none, or if it depends on an answer.
-   * Targets and limits for some cases only are used if there is no other.
+   * Returns a step's earliest due date; empty if it has none, or if it depends on an answer or an
+   * undated step. Targets and limits for some cases only are used if there is no other.
    */
   public Optional<LocalDate> due(Step step) {
     return once(
@@ -54,7 +54,16 @@ public final class SampleDates {
         step,
         () ->
             earliest(step, limit -> !limit.target() && limit.onlyWhen().isEmpty())
-                .or(() -> earliest(step, limit -> true)));
+                .or(() -> earliest(step, limit -> true))
+                .map(this::lastWorkingDay));
+  }
+
+  /** A deadline stays as it is if no working day comes between the referral and it. */
+  private LocalDate lastWorkingDay(LocalDate deadline) {
+    return Stream.iterate(deadline, day -> !day.isBefore(referred), day -> day.minusDays(1))
+        .filter(calendar::isWorkingDay)
+        .findFirst()
+        .orElse(deadline);
   }
 
   /** Caches a result. A step that depends on itself has none. */
@@ -115,13 +124,16 @@ public final class SampleDates {
   }
 
   private Optional<LocalDate> completed(String id) {
-    return review
-        .step(id)
-        .flatMap(step -> once(completed, step, () -> hasDeadline(step) ? due(step) : start(step)));
+    return review.step(id).flatMap(step -> once(completed, step, () -> completion(step)));
   }
 
-  private Optional<LocalDate> start(Step step) {
-    return latest(PathwayGraph.links(step).stream().map(link -> completed(link.step())).toList());
+  private Optional<LocalDate> completion(Step step) {
+    if (hasDeadline(step)) {
+      return due(step);
+    }
+    return step instanceof Step.Obligation duty && duty.completion().byReferral()
+        ? Optional.of(referred)
+        : step.doneWith().flatMap(this::completed);
   }
 
   private Optional<LocalDate> latest(List<Optional<LocalDate>> days) {

@@ -43,6 +43,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 
 /**
@@ -180,9 +181,14 @@ public class YamlPolicyTexts implements PolicyTextService {
   }
 
   @Override
-  public List<Reason> unexplainedDepartures(String base, String text) {
+  public List<Reason> unexplainedDepartures(String base, String text, Strictness strictness) {
     return DraftComparison.of(base, text).stream()
-        .flatMap(comparison -> comparison.departures().stream())
+        .map(
+            comparison ->
+                strictness == Strictness.FULL
+                    ? comparison.departures()
+                    : comparison.departuresWithoutObstacles())
+        .flatMap(List::stream)
         .filter(departure -> departure.reason().isEmpty())
         .map(Departure::refusal)
         .toList();

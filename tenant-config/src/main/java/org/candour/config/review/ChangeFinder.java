@@ -13,6 +13,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.ReturnQuestions;
 import org.candour.config.form.SectionNames;
 import org.candour.config.form.SharedRule;
 import org.candour.config.parser.NationalRuleParser;
@@ -48,7 +49,6 @@ final class ChangeFinder {
           Map.entry("steps", "step"),
           Map.entry("case duties", "case duty"),
           Map.entry("duties", "recurring task"),
-          Map.entry("asks", "question"),
           Map.entry("facts", "case detail"),
           Map.entry("options", "outcome"),
           Map.entry("outcomes", "outcome"),
@@ -109,6 +109,13 @@ final class ChangeFinder {
                   difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS
                       && difference.owes().equals(heir)));
     }
+    for (Obstacle obstacle : comparison.obstacles()) {
+      add(
+          obstacle.step().child("after"),
+          Risk.SETTING,
+          in(obstacle.step()) + obstacle.description(),
+          true);
+    }
     compareSection(PolicyPath.ROOT);
     compareUnattachedRules();
     Set<String> texts = found.stream().map(Found::text).collect(Collectors.toSet());
@@ -138,6 +145,7 @@ final class ChangeFinder {
     boolean limits = false;
     for (String key : now.keysWith(old)) {
       if (isSame(key, old.get(key), now.get(key))
+          || key.equals("asks")
           || KeyGroup.RULE_DEFINITION.contains(key)
           || (at.isRoot() && UNLISTED.contains(key))) {
         continue;
@@ -149,15 +157,16 @@ final class ChangeFinder {
       if (KeyGroup.TITLES.contains(key) && old.has(key) && now.has(key)) {
         add(at, Risk.WORDING, "“" + old.get(key) + "” is renamed “" + now.get(key) + "”", false);
       } else if (sections && MEMBERS.containsKey(key)) {
-        compareMembers(path, MEMBERS.getOrDefault(key, ""));
+        compareMembers(path, MEMBERS.getOrDefault(key, ""), old.get(key), now.get(key));
       } else if (sections && key.equals("referral")) {
         compareSection(path);
       } else if (at.isStep() && KeyGroup.STEP_LIMITS.contains(key)) {
         limits = true;
-      } else if (!followsInsertion(at, key)) {
+      } else if (!followsInsertion(at, key) && !followsOwner(key, old, now)) {
         compareSetting(at, key, List.of(key));
       }
     }
+    compareQuestions(at);
     if (limits) {
       compareSetting(
           at, "limits", now.keysWith(old).stream().filter(KeyGroup.STEP_LIMITS::contains).toList());
@@ -173,9 +182,43 @@ final class ChangeFinder {
             .anyMatch(way -> !before.has(at.parent().child(way.step())));
   }
 
-  private void compareMembers(PolicyPath at, String kind) {
-    PolicyNode old = before.at(at);
-    PolicyNode now = after.at(at);
+  /** Returns whether a step lost the wording of its event only because that named its owner. */
+  private static boolean followsOwner(String key, PolicyNode old, PolicyNode now) {
+    return key.equals("event") && !now.has(key) && !old.get("who").equals(now.get("who"));
+  }
+
+  /**
+   * Compares what is asked, which includes a referral's case details and a return's default
+   * question.
+   */
+  private void compareQuestions(PolicyPath form) {
+    PolicyPath at = form.child("asks");
+    PolicyNode old = ReturnQuestions.of(before, comparison.oldFramework(), form);
+    PolicyNode now = ReturnQuestions.of(after, comparison.framework(), form);
+    for (String id : now.keysWith(old)) {
+      boolean kept =
+          (old.has(id) || before.at(form.child("facts")).texts().contains(id))
+              && (now.has(id) || after.at(form.child("facts")).texts().contains(id));
+      boolean required = now.get(id).has("rule");
+      if (kept && required != old.get(id).has("rule")) {
+        add(
+            at.child(id),
+            Risk.SETTING,
+            in(at)
+                + "“"
+                + name(now.get(id), id)
+                + (required ? "” must now be answered" : "” is now optional"),
+            true);
+        if (!before.has(at.child(id)) || !after.has(at.child(id))) {
+          old.put(id, withoutRules(old.get(id).orEmpty()));
+          now.put(id, withoutRules(now.get(id).orEmpty()));
+        }
+      }
+    }
+    compareMembers(at, "question", old, now);
+  }
+
+  private void compareMembers(PolicyPath at, String kind, PolicyNode old, PolicyNode now) {
     for (String id : now.keysWith(old)) {
       PolicyPath path = at.child(id);
       PolicyNode was = old.get(id);
@@ -189,7 +232,7 @@ final class ChangeFinder {
             true);
       } else if (!is.exists()) {
         add(path, Risk.REMOVAL, in(at) + kind + " “" + name(was, id) + "” is removed", true);
-      } else if (was.isMapping() && is.isMapping()) {
+      } else if (was.isMapping() && is.isMapping() && before.has(path) && after.has(path)) {
         if (!was.equals(is)) {
           compareSection(path);
         }
@@ -222,7 +265,8 @@ final class ChangeFinder {
                       + deadlines(comparison.framework(), path).stream()
                           .findFirst()
                           .map(deadline -> ", due " + deadline)
-                          .orElse(""))
+                          .orElse("")
+                      + waitingFor(path))
           .orElse("");
     }
     if (path.text().matches(".*\\.(options|outcomes)\\.[^.]+")) {
@@ -232,6 +276,18 @@ final class ChangeFinder {
     int seats = after.at(path.child("seats")).keys().size();
     String noun = steps > 0 ? "step" : "member";
     return steps + seats == 0 ? "" : ", with " + Plural.count(steps + seats, noun);
+  }
+
+  private String waitingFor(PolicyPath added) {
+    List<String> waiting =
+        added.pathwayIn(comparison.framework()).stream()
+            .flatMap(review -> review.steps().stream())
+            .filter(
+                step ->
+                    step.guard().prerequisites().anyMatch(link -> link.step().equals(added.key())))
+            .map(step -> "“" + step.name() + "”")
+            .toList();
+    return waiting.isEmpty() ? "" : ", before " + Sentence.and(waiting);
   }
 
   private void compareSetting(PolicyPath at, String key, List<String> keys) {
@@ -461,6 +517,7 @@ final class ChangeFinder {
             && risk != Risk.ADDITION
             && !at.isRoot()
             && departures.stream()
+                .filter(departure -> !departure.ownerOnly())
                 .flatMap(departure -> departure.settings().stream())
                 .anyMatch(setting -> PolicyPath.of(setting).isWithin(at));
     Set<List<String>> steps = new HashSet<>();

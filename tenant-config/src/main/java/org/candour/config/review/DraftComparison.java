@@ -21,6 +21,7 @@ public final class DraftComparison {
   private final ParsedDraft draft;
   private final ParsedDraft merged;
   private @Nullable List<PolicyChanges.Changed> sentences;
+  private @Nullable List<Obstacle> obstacles;
 
   private DraftComparison(ParsedDraft base, ParsedDraft draft) {
     this.base = base;
@@ -68,7 +69,22 @@ public final class DraftComparison {
 
   /** Returns the national rules that the draft weakens or removes. */
   public List<Departure> departures() {
-    return new NationalRules(oldFramework(), oldText(), framework(), text()).departures();
+    return new NationalRules(oldFramework(), oldText(), framework(), text())
+        .departures(obstacles());
+  }
+
+  /**
+   * Leaves out new prerequisites and conditions, for which older API clients need give no reason.
+   */
+  public List<Departure> departuresWithoutObstacles() {
+    return new NationalRules(oldFramework(), oldText(), framework(), text()).departures(List.of());
+  }
+
+  List<Obstacle> obstacles() {
+    if (obstacles == null) {
+      obstacles = ObstacleFinder.in(this);
+    }
+    return obstacles;
   }
 
   /** Returns the rules whose wording the draft leaves at odds with their settings. */

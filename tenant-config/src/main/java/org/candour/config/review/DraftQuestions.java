@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.form.EditablePolicy;
@@ -93,6 +94,11 @@ public final class DraftQuestions {
           }
         });
     return errors;
+  }
+
+  /** Returns whether any required question is not among those with these ids. */
+  public boolean hasRequiredBeyond(Set<String> ids) {
+    return all().stream().anyMatch(question -> question.required() && !ids.contains(question.id()));
   }
 
   /** Returns the required questions that the answers leave open. */

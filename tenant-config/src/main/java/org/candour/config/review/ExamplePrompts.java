@@ -116,7 +116,11 @@ final class ExamplePrompts {
 
   private Prompt prompt(String cause, List<ExampleResult> results) {
     ExampleResult clearest =
-        results.stream().min(Comparator.comparing(ExamplePrompts::obscurity)).orElseThrow();
+        results.stream()
+            .min(
+                Comparator.comparing((ExampleResult result) -> !isNewlyInquorate(result))
+                    .thenComparing(ExamplePrompts::obscurity))
+            .orElseThrow();
     FailingExampleGroup group = new FailingExampleGroup(cause, results);
     List<String> unfixable =
         results.stream()
@@ -179,8 +183,11 @@ final class ExamplePrompts {
             new FailingExampleGroup(cause, DraftExampleRunner.of(framework, text).failingOf(ids));
     String attended = examples;
     FailingExampleGroup group = failing.apply(examples);
-    if (new ExampleFixer(framework, examples).hasQuorumFailure(group)) {
-      attended = new ExampleFixer(framework, examples).addMissingAttendees(group);
+    FailingExampleGroup meantToBeQuorate =
+        new FailingExampleGroup(
+            cause, group.results().stream().filter(result -> !isNewlyInquorate(result)).toList());
+    if (new ExampleFixer(framework, examples).hasQuorumFailure(meantToBeQuorate)) {
+      attended = new ExampleFixer(framework, examples).addMissingAttendees(meantToBeQuorate);
       group = failing.apply(attended);
     }
     String accepted = new ExampleFixer(framework, attended).acceptOutcomes(group);
@@ -193,7 +200,35 @@ final class ExamplePrompts {
         : ExampleRemoval.of(examples, paths).map(ExampleRemoval::text).orElse(examples);
   }
 
+  /**
+   * Returns whether an example shows a meeting that needed no quorum, and now falls short of one.
+   */
+  private boolean isNewlyInquorate(ExampleResult result) {
+    YamlLayout examples = layout.orElseThrow();
+    return examples.node(ExampleEdits.expectations(examples, result)).get("quorum").is("not set")
+        && !result.now().isEmpty()
+        && new ExampleFixer(framework, repair.examples())
+            .hasQuorumFailure(new FailingExampleGroup("", List.of(result)));
+  }
+
+  /** A meeting whose attendance was repaired is not the one that its example's title describes. */
+  private String meetingOf(ExampleResult result) {
+    String present = result.location().path() + ".when.present";
+    boolean same =
+        YamlLayout.of(repair.original())
+            .orElseThrow()
+            .node(present)
+            .equals(layout.orElseThrow().node(present));
+    return same
+        ? "The same meeting "
+        : "With its former attendance, the decision would be refused. With every member present, the meeting ";
+  }
+
   private String describe(ExampleResult result) {
+    if (isNewlyInquorate(result)) {
+      return bodyOf(result)
+          + "The same meeting needed no quorum before. Now it is not quorate, so its decision would be refused.";
+    }
     String then = ExampleEdits.expectations(layout.orElseThrow(), result);
     Map<List<String>, Object> now =
         new TreeMap<>(Comparator.comparing(key -> String.join(".", key)));
@@ -213,7 +248,7 @@ final class ExamplePrompts {
         }
         case "quorum" -> {
           return bodyOf(result)
-              + "The same meeting "
+              + meetingOf(result)
               + (was.equals("not set") ? "needed no quorum" : "was " + was)
               + " before, and "
               + (is.equals("not set") ? "needs no quorum" : "is " + is)
@@ -226,7 +261,15 @@ final class ExamplePrompts {
               + STATES.getOrDefault(was, was)
               + " before, and is "
               + STATES.getOrDefault(is, is)
-              + " now.";
+              + " now."
+              + step(result, key.get(1))
+                  .flatMap(new StatutorySteps(framework)::ruleOf)
+                  .map(
+                      rule ->
+                          rule.cites().isLaw()
+                              ? " It is a legal duty."
+                              : " A national rule requires it.")
+                  .orElse("");
         }
         case "options" -> {
           return "In some cases, the choices for “"

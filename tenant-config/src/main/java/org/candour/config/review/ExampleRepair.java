@@ -27,11 +27,12 @@ import org.candour.domain.framework.Framework;
  * for its author to decide.
  *
  * @param framework the draft, backdated so that the examples can run
+ * @param original the text before it was repaired
  * @param examples the repaired text
  * @param repaired the number of examples that were changed
  */
 public record ExampleRepair(
-    Framework framework, String examples, int repaired, ExampleProblems problems) {
+    Framework framework, String original, String examples, int repaired, ExampleProblems problems) {
   /** The key under which a difference in a message is reported. */
   private static final List<String> WORDS = List.of();
 
@@ -53,7 +54,7 @@ public record ExampleRepair(
                 new PolicyText(comparison.text().yaml(), text));
     ExampleProblems problems = run.apply(examples);
     if (problems.equals(ExampleProblems.none()) || YamlLayout.of(examples).isEmpty()) {
-      return new ExampleRepair(framework, examples, 0, problems);
+      return new ExampleRepair(framework, examples, examples, 0, problems);
     }
     String text = examples;
     Map<String, String> lineage = replacedRules(comparison);
@@ -90,9 +91,13 @@ public record ExampleRepair(
     }
     text = withCurrentLabels(framework, text, failing, renamed(comparison));
     return text.equals(examples)
-        ? new ExampleRepair(framework, examples, 0, problems)
+        ? new ExampleRepair(framework, examples, examples, 0, problems)
         : new ExampleRepair(
-            framework, text, ExampleChanges.between(examples, text).size(), run.apply(text));
+            framework,
+            examples,
+            text,
+            ExampleChanges.between(examples, text).size(),
+            run.apply(text));
   }
 
   private static Set<String> ids(List<ExampleResult> results) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
@@ -58,6 +59,36 @@ final class LimitComparison {
               : "the terms for extending the deadline have changed");
     }
     return NationalRules.weakening(old.rule(), now.rule());
+  }
+
+  /** Returns whether a step's limits newly rule out days on which it could be done. */
+  static boolean addsWait(List<TimeLimit> old, List<TimeLimit> now) {
+    return hasNew(
+        old,
+        now,
+        shape ->
+            shape instanceof TimeLimitShape.Between
+                || !(shape.hasDeadline() || shape instanceof TimeLimitShape.SetByCase));
+  }
+
+  /** Returns whether a step's limits newly put a gap, or a longer one, before a later step. */
+  static boolean addsLeadTime(List<TimeLimit> old, List<TimeLimit> now, String later) {
+    return hasNew(
+        old,
+        now,
+        shape ->
+            shape instanceof TimeLimitShape.Ahead ahead
+                && ahead.anchor() instanceof DeadlineAnchor.StepPlanned planned
+                && planned.step().equals(later));
+  }
+
+  private static boolean hasNew(
+      List<TimeLimit> old, List<TimeLimit> now, Predicate<TimeLimitShape> kind) {
+    return now.stream()
+        .map(TimeLimit::shape)
+        .filter(kind)
+        .anyMatch(
+            shape -> old.stream().allMatch(limit -> weakening(shape, limit.shape()).isPresent()));
   }
 
   private static List<List<?>> extensions(TimeLimit limit) {

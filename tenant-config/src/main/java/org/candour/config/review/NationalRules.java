@@ -59,7 +59,7 @@ final class NationalRules {
   }
 
   /** Versions from before rules could be marked are covered by their citations and fixed limits. */
-  private static Set<String> in(Framework framework) {
+  static Set<String> in(Framework framework) {
     Stream<Rule> fixed =
         framework.pathways().stream()
             .flatMap(review -> review.steps().stream())
@@ -78,7 +78,7 @@ final class NationalRules {
         .collect(Collectors.toSet());
   }
 
-  List<Departure> departures() {
+  List<Departure> departures(List<Obstacle> obstacles) {
     List<PolicyPath> removed = new ArrayList<>();
     for (PolicyPath at : before.ruledSections()) {
       String rule = before.ruleAt(at).orElse("");
@@ -89,6 +89,9 @@ final class NationalRules {
     oldFramework
         .pathways()
         .forEach(review -> review.steps().forEach(step -> compareStep(review, step)));
+    for (Obstacle obstacle : obstacles) {
+      add(obstacle.rule(), obstacle.step(), obstacle.step().child("after"), obstacle.description());
+    }
     PolicyNode old = before.at(NationalRuleParser.DEPARTURES);
     PolicyNode reasons = after.at(NationalRuleParser.DEPARTURES);
     return changes.entrySet().stream()
@@ -249,7 +252,7 @@ final class NationalRules {
     return value.items().stream().allMatch(item -> item.has("rule"));
   }
 
-  private static PolicyNode withoutWording(PolicyNode node) {
+  static PolicyNode withoutWording(PolicyNode node) {
     if (node.isList() && node.items().size() == 1) {
       return withoutWording(node.items().get(0));
     }
@@ -273,7 +276,8 @@ final class NationalRules {
       compareOptions(at, old, decision);
     }
     if (national.contains(step.rule().id().value())) {
-      compareOrder(review, step, next.get(), now.get())
+      lostPrerequisite(review, step, next.get())
+          .or(() -> lostBranch(review, step, next.get(), now.get()))
           .ifPresent(how -> add(step.rule().id().value(), at, at.child("after"), how));
     }
   }
@@ -308,8 +312,19 @@ final class NationalRules {
         && !option.concepts().contains(OptionRestriction.STATUTORY_REVIEW);
   }
 
-  private static Optional<String> compareOrder(
-      ReviewType review, Step step, ReviewType next, Step now) {
+  private static Optional<String> lostPrerequisite(ReviewType review, Step step, ReviewType next) {
+    return step.guard()
+        .prerequisites()
+        .flatMap(way -> review.step(way.step()).stream())
+        .filter(
+            earlier ->
+                next.step(earlier.id()).isPresent() && !next.precedes(earlier.id(), step.id()))
+        .findFirst()
+        .map(earlier -> "no longer waits for “" + earlier.name() + "”");
+  }
+
+  /** Describes an earlier step's outcome after which a step is no longer asked for. */
+  static Optional<String> lostBranch(ReviewType review, Step step, ReviewType next, Step now) {
     for (Step earlier : review.steps()) {
       Optional<Step> kept =
           next.step(earlier.id()).filter(other -> review.precedes(earlier.id(), step.id()));
@@ -318,9 +333,6 @@ final class NationalRules {
       }
       boolean direct =
           step.guard().prerequisites().anyMatch(way -> way.step().equals(earlier.id()));
-      if (direct && !next.precedes(earlier.id(), step.id())) {
-        return Optional.of("no longer waits for “" + earlier.name() + "”");
-      }
       List<String> outcomes = UnreachableSteps.outcomes(earlier);
       boolean always =
           outcomes.stream().allMatch(old -> UnreachableSteps.follows(review, step, earlier, old));

@@ -1,7 +1,9 @@
 package org.candour.config.review;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdits;
@@ -9,18 +11,22 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.SharedRule;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.parser.NationalRuleParser;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.review.DraftQuestion.Choice;
 import org.candour.config.review.DraftQuestion.Kind;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Rule;
 
 /** Builds the questions about a draft's rules and steps. */
 final class PolicyPrompts {
   private static final String EVERYWHERE = "everywhere";
   private static final String HERE = "here";
   private static final String KEEP = "keep";
+  private static final Choice KEEP_STEP =
+      new Choice(KEEP, "Yes, ask for it even when the review ends");
   private static final int MAX_LISTED = 8;
 
   private PolicyPrompts() {}
@@ -37,7 +43,7 @@ final class PolicyPrompts {
                     departure ->
                         departure.reason().isEmpty() && (withOwners || !departure.ownerOnly()))
                 .map(departure -> national(comparison, departure)),
-            comparison.framework().pathways().stream().flatMap(PolicyPrompts::dropped),
+            dropped(comparison),
             comparison.mismatches().stream().map(mismatch -> wording(comparison.text(), mismatch)))
         .flatMap(prompts -> prompts)
         .toList();
@@ -53,7 +59,8 @@ final class PolicyPrompts {
                 : "This weakens or removes a national rule",
             Stream.concat(
                     departure.changes().stream().limit(MAX_LISTED),
-                    Stream.of("The rule says: “" + departure.message() + "”"))
+                    Stream.ofNullable(comparison.oldFramework().rules().get(departure.rule()))
+                        .map(PolicyPrompts::standing))
                 .toList(),
             comparison.text().layout().has(departure.at()) ? departure.at() : "",
             List.of(),
@@ -68,18 +75,84 @@ final class PolicyPrompts {
         });
   }
 
-  private static Stream<Prompt> dropped(ReviewType review) {
+  private static Stream<Prompt> dropped(DraftComparison comparison) {
+    StatutorySteps statutory = new StatutorySteps(comparison.framework());
+    Map<String, Prompt> byId = new LinkedHashMap<>();
+    Stream.concat(
+            comparison.framework().pathways().stream()
+                .flatMap(review -> dropped(review, statutory)),
+            comparison.obstacles().stream()
+                .filter(Obstacle::endsReview)
+                .flatMap(obstacle -> overtaken(comparison, obstacle, statutory).stream()))
+        .forEach(prompt -> byId.putIfAbsent(prompt.question().id(), prompt));
+    return byId.values().stream();
+  }
+
+  /** Offers to keep a statutory notification that a step running beside it could drop. */
+  private static Optional<Prompt> overtaken(
+      DraftComparison comparison, Obstacle obstacle, StatutorySteps statutory) {
+    PolicyPath at = obstacle.step();
+    return at.stepIn(comparison.framework())
+        .filter(step -> step instanceof Step.Obligation duty && !duty.recipients().isEmpty())
+        .filter(
+            step -> PathwayGraph.links(step).stream().allMatch(link -> link.outcomes().isEmpty()))
+        .map(
+            step ->
+                new Prompt(
+                    stillNeeded(
+                        at,
+                        step,
+                        statutory,
+                        "It " + obstacle.description() + ".",
+                        List.of(KEEP_STEP),
+                        false),
+                    (text, answer) -> YamlEdits.set(text, at.child("even when closed"), "yes")));
+  }
+
+  private static DraftQuestion stillNeeded(
+      PolicyPath at,
+      Step step,
+      StatutorySteps statutory,
+      String why,
+      List<Choice> choices,
+      boolean required) {
+    List<String> details = new ArrayList<>(List.of(why));
+    statutory.ruleOf(step).ifPresent(rule -> details.add(standing(rule)));
+    return new DraftQuestion(
+        "dropped:" + at,
+        Kind.DROPPED_STEP,
+        "Is “" + step.name() + "” still needed when the review ends?",
+        details,
+        at.text(),
+        choices,
+        "",
+        "",
+        required);
+  }
+
+  /** Quotes a national rule, saying whether it is law. */
+  static String standing(Rule rule) {
+    return (rule.cites().isLaw()
+            ? "This is a legal duty (" + rule.cites().displayText() + "). The rule"
+            : "The national rule")
+        + " says: “"
+        + rule.text()
+        + "”";
+  }
+
+  private static Stream<Prompt> dropped(ReviewType review, StatutorySteps statutory) {
     return UnreachableSteps.in(review).values().stream()
         .flatMap(
             finding ->
                 finding
                     .closedBy()
                     .flatMap(review::step)
-                    .map(closer -> dropped(review, finding, closer))
+                    .map(closer -> dropped(review, finding, closer, statutory))
                     .stream());
   }
 
-  private static Prompt dropped(ReviewType review, UnreachableSteps.Finding finding, Step closer) {
+  private static Prompt dropped(
+      ReviewType review, UnreachableSteps.Finding finding, Step closer, StatutorySteps statutory) {
     PolicyPath at = PolicyPath.ofStep(review, finding.step());
     Step step = review.step(finding.step()).orElseThrow();
     List<String> continuing =
@@ -89,27 +162,18 @@ final class PolicyPrompts {
                     !closer.effect(outcome).closes()
                         && UnreachableSteps.follows(review, step, closer, outcome))
             .toList();
-    List<Choice> choices =
-        new ArrayList<>(List.of(new Choice(KEEP, "Yes, ask for it even when the review ends")));
+    List<Choice> choices = new ArrayList<>(List.of(KEEP_STEP));
     if (!finding.never() && !continuing.isEmpty()) {
       choices.add(new Choice("skip", "No, only when the review continues"));
     }
+    String why =
+        "It will "
+            + (finding.never() ? "never" : "not")
+            + " be asked for, because "
+            + finding.why()
+            + ".";
     return new Prompt(
-        new DraftQuestion(
-            "dropped:" + at,
-            Kind.DROPPED_STEP,
-            "Is “" + step.name() + "” still needed when the review ends?",
-            List.of(
-                "It will "
-                    + (finding.never() ? "never" : "not")
-                    + " be asked for, because "
-                    + finding.why()
-                    + "."),
-            at.text(),
-            choices,
-            "",
-            "",
-            step.rule().national()),
+        stillNeeded(at, step, statutory, why, choices, step.rule().national()),
         (text, answer) ->
             answer.choice().equals(KEEP)
                 ? YamlEdits.set(text, at.child("even when closed"), "yes")

@@ -9,8 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 
@@ -44,6 +47,18 @@ public final class Author {
 
   public static Author ofTemplate() {
     return new Author("templates/children");
+  }
+
+  /** Changes the text directly, to stand for a policy that was stored earlier. */
+  public Author with(String path, Object value) {
+    policy =
+        EditablePolicy.of(YamlEdits.set(policy.yaml(), PolicyPath.of(path), value)).orElseThrow();
+    return this;
+  }
+
+  public Author without(String path) {
+    policy = EditablePolicy.of(new YamlEdit.Remove(path).applyTo(policy.yaml())).orElseThrow();
+    return this;
   }
 
   public EditablePolicy policy() {

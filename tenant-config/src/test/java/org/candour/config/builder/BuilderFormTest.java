@@ -63,7 +63,7 @@ class BuilderFormTest {
         .extracting(Step::id)
         .containsSubsequence("send-the-pack", "decision");
     assertThat(added.rule().id().value()).isEqualTo("LOCAL-01");
-    assertThat(added.rule().cites().displayText()).isEqualTo("Local procedures");
+    assertThat(added.rule().cites().displayText()).isEqualTo("Local decision");
     assertThat(added.limits().get(0).rule().text())
         .isEqualTo("“Send the pack” is due within 3 working days of the referral.");
     assertThat(added.limits().get(0).extension()).isPresent();
@@ -166,15 +166,19 @@ class BuilderFormTest {
         "new-member.3.from: police-force",
         "new-member.4.name: Legal adviser",
         "new-member.4.adviser: yes",
-        "chair: new role",
-        "chair-new: Group chair",
+        "new-member.3.name: Inspector",
+        "new-member.3.chairs: chair",
+        "new-member.1.name: Director",
+        "new-member.1.chairs: vice chair",
         "quorum: partners",
         "voting: majority with a casting vote",
         "frequency: 1 in month");
 
     Constitution panel = Objects.requireNonNull(author.framework().bodies().get("review-group"));
-    assertThat(panel.body().seats()).hasSize(5);
-    assertThat(author.value("bodies.review-group.seats.chair.held by")).isEqualTo("group-chair");
+    assertThat(panel.body().seats()).hasSize(4);
+    assertThat(author.value("bodies.review-group.chair"))
+        .contains("member=inspector", "vice member=director");
+    assertThat(author.value("posts")).isEqualTo(Author.ofTemplate().value("posts"));
     assertThat(panel.quorumRule().orElseThrow().text())
         .isEqualTo("The Review Group is quorate with all three safeguarding partners.");
     assertThat(panel.meetings()).hasSize(1);
@@ -278,5 +282,47 @@ class BuilderFormTest {
 
     assertThat(dudley.value(decision + ".options.single-agency.when")).contains("adult-died");
     assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("NA-A-01");
+  }
+
+  @Test
+  void the_chair_passes_between_members_and_leaves_with_its_seat() {
+    String panel = "bodies.safeguarding-partners";
+    assertThat(author.errors(panel, "member.police.chairs: vice chair"))
+        .singleElement()
+        .asString()
+        .contains("Select who chairs");
+    author.save(panel, "new-member.1.name: Nurse", "member.police.chairs: chair");
+    assertThat(author.errors(panel, "member.nurse.chairs: chair"))
+        .containsExactly("member.nurse.chairs: Select only one member as the chair");
+
+    author.save(panel, "member.police.chairs: ", "member.nurse.chairs: chair");
+    assertThat(author.value(panel + ".chair")).contains("member=nurse", "its member “Nurse”");
+    author.save(panel, "member.nurse.remove: yes");
+    assertThat(author.value(panel + ".chair")).isEqualTo("not set");
+  }
+
+  @Test
+  void a_chair_who_is_no_member_stays_until_a_member_is_selected() {
+    String panel = "bodies.safeguarding-partners";
+    author.with(panel + ".chair", "independent-scrutineer").save(panel, "quorum: partners");
+    assertThat(author.value(panel + ".chair")).isEqualTo("independent-scrutineer");
+
+    author.save(panel, "member.health.chairs: chair");
+    assertThat(author.value(panel + ".chair")).contains("member=health").doesNotContain("post");
+  }
+
+  @Test
+  void the_default_question_of_a_return_goes_only_when_it_is_removed() {
+    String asks = STEPS + ".agency-facts.asks";
+    String remove = "question.what-is-known.remove: yes";
+    author.without(asks);
+    assertThat(author.submit(asks).text()).isEqualTo(author.policy().yaml());
+    assertThat(author.errors(asks, remove))
+        .singleElement()
+        .asString()
+        .contains("needs at least one");
+
+    author.save(asks, remove, "new-question.1.name: Contacts");
+    assertThat(author.policy().at(asks).keys()).containsExactly("contacts");
   }
 }

@@ -2,6 +2,7 @@ package org.candour.config.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +46,7 @@ class SectionFormDefaultsTest {
                 .at("bodies.board")
                 .asMap())
         .containsEntry("rule", "LOCAL-01")
-        .containsEntry("cites", "Local procedures")
+        .containsEntry("cites", "Local decision")
         .containsEntry("quorum", "not set");
     assertThat(
             saved(
@@ -178,5 +179,50 @@ class SectionFormDefaultsTest {
         .containsEntry("when", adults.at(at + ".none").asMap().get("when"));
     assertThat(saved(form, Map.of("name", "Joint")).at(at + ".joint").asMap())
         .doesNotContainKey("when");
+  }
+
+  @Test
+  void a_question_added_to_a_return_does_not_displace_the_default_one() {
+    String asks = Author.STEPS + ".agency-facts.asks";
+    EditablePolicy stored = Author.ofTemplate().without(asks).policy();
+    String edited =
+        saved(
+                PolicySectionForm.adding(stored, asks, "question"),
+                Map.of(
+                    "name",
+                    "Who saw the child?",
+                    whichOf(stored, asks),
+                    "takes",
+                    "else.takes",
+                    "text"))
+            .yaml();
+
+    assertThat(
+            EditablePolicy.of(DependentEdits.apply(stored, edited)).orElseThrow().at(asks).keys())
+        .containsExactly("what-is-known", "who-saw-the-child");
+  }
+
+  private static String whichOf(EditablePolicy policy, String asks) {
+    return PolicySectionForm.adding(policy, asks, "question").fields().stream()
+        .filter(field -> field.kind() == FormField.Kind.WHICH)
+        .findFirst()
+        .orElseThrow()
+        .name();
+  }
+
+  @Test
+  void a_new_rule_cites_a_dated_decision_unless_this_draft_has_cited_a_document() {
+    LocalDate today = LocalDate.of(2026, 6, 1);
+    Author author = Author.ofTemplate();
+    author.save("bodies.safeguarding-partners", "quorum: partners", "rule-own-name: Handbook");
+    EditablePolicy draft = author.policy();
+
+    assertThat(DefaultSource.in(draft, template.rules(), today))
+        .containsEntry(RuleForm.DOCUMENT, List.of("Handbook"));
+    assertThat(DefaultSource.in(draft, draft.rules(), today))
+        .containsEntry(RuleForm.DOCUMENT, List.of(NewSourceDocument.OWN))
+        .containsEntry(NewSourceDocument.NAME, List.of("Local decision of 1 June 2026"));
+    assertThat(ReviewCopy.blank(draft, "Near miss", "learning review", today).text())
+        .contains("cites: Local decision of 1 June 2026");
   }
 }

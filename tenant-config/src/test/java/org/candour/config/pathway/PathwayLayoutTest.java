@@ -115,19 +115,21 @@ class PathwayLayoutTest {
   }
 
   @Test
-  void sample_dates_follow_from_earlier_due_dates() {
+  void sample_dates_are_working_days_that_follow_from_earlier_due_dates() {
     ReviewType review =
         review(
             """
             a: { duty: A, @, within: 5 working days, of: referral }
             b: { duty: B, @, after: [a] }
-            c: { duty: C, @, after: [b], within: 2 days, of: b }
+            c: { duty: C, @, after: [b], within: 2 days, of: a }
             d: { duty: D, @, at least: 1 day, before: c }
+            e: { duty: E, @, after: [b], every: 3 months, of: b }
+            f: { duty: F, @, within: 6 days, of: a }
             """);
     SampleDates dates = new SampleDates(review, MONDAY, BankHolidays.of("england-and-wales"));
 
     assertThat(review.steps())
         .extracting(step -> dates.due(step).map(LocalDate::getDayOfMonth).orElse(0))
-        .containsExactly(8, 0, 10, 9);
+        .containsExactly(8, 0, 10, 9, 0, 12);
   }
 }

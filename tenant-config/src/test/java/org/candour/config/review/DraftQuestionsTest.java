@@ -7,6 +7,7 @@ import static org.candour.config.review.Drafts.lines;
 import static org.candour.config.review.Drafts.parsed;
 import static org.candour.config.review.Drafts.put;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -157,7 +158,11 @@ class DraftQuestionsTest {
             text ->
                 assertThat(
                         parsed(
-                                ReviewCopy.blank(editable(text), "Near miss", "learning review")
+                                ReviewCopy.blank(
+                                        editable(text),
+                                        "Near miss",
+                                        "learning review",
+                                        LocalDate.of(2026, 6, 1))
                                     .text())
                             .framework()
                             .orElseThrow()

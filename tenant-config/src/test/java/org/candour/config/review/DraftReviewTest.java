@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.PolicyFixtures;
+import org.candour.config.builder.Author;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.form.EditablePolicy;
@@ -119,9 +120,10 @@ class DraftReviewTest {
         .startsWith("“Rapid review decision” was ready to start before")
         .doesNotContain("remove");
     assertThat(lines(compare(TEMPLATE.text(), draft)))
-        .singleElement()
-        .asString()
-        .contains("new step “Triage”");
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("now waits for “Triage”"),
+            line ->
+                assertThat(line).contains("new step “Triage”", "before “Rapid review decision”"));
   }
 
   @Test
@@ -296,5 +298,57 @@ class DraftReviewTest {
         .satisfiesExactly(
             line -> assertThat(line).contains("new step “Brief staff”"),
             line -> assertThat(line).startsWith("New source document"));
+  }
+
+  @Test
+  @Tag("long")
+  void aMeetingThatFallsShortOfANewQuorumIsSaidToBeRefused() {
+    Author author = new Author("frameworks/mk-together");
+    author.save("bodies.lcrp", "quorum: partners");
+    DraftReview review = review(MK, new PolicyText(author.policy().yaml(), MK.examples()));
+    DraftQuestion question =
+        review.questions().all().stream()
+            .filter(asked -> asked.details().toString().contains("without the police"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(question.prompt()).contains("would be refused").doesNotContain("is quorate");
+    assertThat(review.apply(Map.of(question.id(), new DraftQuestion.Answer("yes", ""))).examples())
+        .contains("without the police”. Now: refused");
+    assertThat(settle(MK, author.policy().yaml())).noneMatch(asked -> asked.contains("remove"));
+  }
+
+  @Test
+  void aMemberChairsAndMakesUpTheQuorumWithOneAppointment() {
+    Author author = Author.ofTemplate();
+    author.save(
+        "bodies.safeguarding-partners",
+        "member.police.chairs: chair",
+        "member.health.chairs: vice chair",
+        "quorum: partners");
+    String examples =
+        """
+    partnership: new-partnership
+    examples:
+      chairing:
+        name: The police member chairs
+        when: { meet: safeguarding-partners, present: [@police, @health, @local-authority], chair: @police }
+        then: { quorum: quorate, chair: police }
+      not-the-vice:
+        name: The vice chair cannot while the chair is present
+        when: { meet: safeguarding-partners, present: [@police, @health], chair: @health }
+        then: { refused: [LOCAL-01] }
+      not-a-deputy:
+        name: The chair's deputy does not come before the vice chair
+        when: { meet: safeguarding-partners, present: [@police/deputy, @health], chair: @police/deputy }
+        then: { refused: [LOCAL-01] }
+    """;
+    DraftExampleRunner runner =
+        DraftExampleRunner.of(author.framework(), examples.replace("@", "safeguarding-partners/"));
+
+    assertThat(runner.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
+    assertThat(runner.failing()).extracting(ExampleResult::summary).isEmpty();
+    assertThat(settle(TEMPLATE, author.policy().yaml()))
+        .noneMatch(asked -> asked.contains("remove"));
   }
 }

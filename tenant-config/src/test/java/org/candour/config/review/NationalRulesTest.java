@@ -19,6 +19,7 @@ import org.candour.config.published.YamlPolicyTexts;
 import org.candour.config.tree.PolicyNode;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.Test;
 
 class NationalRulesTest {
@@ -97,7 +98,8 @@ class NationalRulesTest {
   @Test
   void aReasonCountsOnlyInTheDraftThatGivesIt() {
     String relaxed = put(BASE, LIMIT + ".within", "6 working days");
-    assertThat(new YamlPolicyTexts().unexplainedDepartures(BASE, relaxed)).hasSize(1);
+    assertThat(new YamlPolicyTexts().unexplainedDepartures(BASE, relaxed, Strictness.FULL))
+        .hasSize(1);
 
     String explained =
         DraftQuestions.about(compare(BASE, relaxed))
@@ -114,7 +116,9 @@ class NationalRulesTest {
     assertThat(
             new YamlPolicyTexts()
                 .unexplainedDepartures(
-                    explained, put(explained, LIMIT + ".within", "9 working days")))
+                    explained,
+                    put(explained, LIMIT + ".within", "9 working days"),
+                    Strictness.FULL))
         .hasSize(1);
   }
 

@@ -53,4 +53,9 @@ public record ChangeSummary(
   public String suggestion() {
     return ChangeLine.summary(lines);
   }
+
+  /** Returns whether any national rule does more than pass to another person or group. */
+  public boolean weakensNationalRule() {
+    return !departures.stream().allMatch(Departure::ownerOnly);
+  }
 }

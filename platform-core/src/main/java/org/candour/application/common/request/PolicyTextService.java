@@ -11,6 +11,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 
 /**
@@ -131,7 +132,7 @@ public interface PolicyTextService {
   }
 
   /** Returns a refusal for each national rule that a text weakens or removes without a reason. */
-  default List<Reason> unexplainedDepartures(String base, String text) {
+  default List<Reason> unexplainedDepartures(String base, String text, Strictness strictness) {
     return List.of();
   }
 

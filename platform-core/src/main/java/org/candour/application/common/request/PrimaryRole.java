@@ -11,6 +11,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -25,7 +26,7 @@ import org.candour.engine.validation.Authority;
 public enum PrimaryRole {
   BUSINESS_UNIT,
   SCRUTINEER,
-  /** Holds a post that chairs a body, approves policy, or decides, endorses or settles alone. */
+  /** Chairs a body, or holds a post that approves policy or decides, endorses or settles alone. */
   CHAIR,
   /** Holds any other post or seat, or deputises for a member. */
   MEMBER,
@@ -50,7 +51,16 @@ public enum PrimaryRole {
     if (held.stream().allMatch(appointment -> appointment.holding() instanceof HoldsReviewRole)) {
       return REVIEWER;
     }
-    return chairs(authority.postsOf(person), framework, authority.day()) ? CHAIR : MEMBER;
+    return chairs(authority.postsOf(person), framework, authority.day())
+            || chairsAsMember(held, framework)
+        ? CHAIR
+        : MEMBER;
+  }
+
+  private static boolean chairsAsMember(List<Appointment> held, Framework framework) {
+    return framework.bodies().values().stream()
+        .map(Constitution::body)
+        .anyMatch(body -> body.isChairedThrough(held));
   }
 
   private static boolean chairs(Set<String> posts, Framework framework, LocalDate day) {

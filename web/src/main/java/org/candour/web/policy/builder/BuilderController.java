@@ -19,6 +19,7 @@ import org.candour.config.builder.FormValues;
 import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
@@ -65,7 +66,9 @@ public class BuilderController extends AbstractController {
     }
     FormData query = new FormData(here.getQueryParameters());
     FormData values = FormData.empty();
-    values.fields().putAll(form.get().values().asMap());
+    values
+        .fields()
+        .putAll(draft.withDefaultSource(form.get().values().asMap(), LondonTime.dayOf(now())));
     if (!query.all(PathwayPageFactory.FOLLOWS).isEmpty()) {
       values = values.with(PathwayStepForm.AFTER, query.all(PathwayPageFactory.FOLLOWS));
     }

@@ -21,10 +21,13 @@ import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.PathwayLayout;
 import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
+import org.candour.config.review.StatutorySteps;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -71,16 +74,16 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
         .map(DraftComparison::departures)
         .ifPresent(
             departures -> {
-              if (departures.isEmpty()) {
+              if (departures.stream().allMatch(Departure::ownerOnly)) {
                 passed.add("No national rule is weakened");
-              } else {
-                points.add(
-                    new PathwayPage.Point(
-                        "This draft weakens or removes a national rule.",
-                        draft.url() + "/checks",
-                        false));
               }
+              departures.stream()
+                  .sorted(Comparator.comparing(Departure::ownerOnly))
+                  .limit(SHOWN_CHANGES)
+                  .map(this::point)
+                  .forEach(points::add);
             });
+    StatutorySteps statutory = new StatutorySteps(framework);
     return new PathwayPage(
         EditorHeader.of(
             draft,
@@ -89,7 +92,13 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
             url,
             saved,
             changesIn),
-        new DiagramFactory(framework, review, base, this::changed, this::pageOf, this::insertUrl)
+        new DiagramFactory(
+                framework,
+                review,
+                base,
+                this::changed,
+                this::pageOf,
+                position -> insertUrl(position, statutory))
             .diagram(),
         changes.stream()
             .limit(SHOWN_CHANGES)
@@ -103,6 +112,15 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
         links(url),
         draft.url(),
         Urls.of("p", draft.caller().user().partnership().value(), "sandbox"));
+  }
+
+  private PathwayPage.Point point(Departure departure) {
+    String kind =
+        departure.ownerOnly()
+            ? "This draft changes who carries out a national rule. "
+            : "This draft weakens or removes a national rule. ";
+    return new PathwayPage.Point(
+        kind + Sentence.withFullStop(departure.changes().get(0)), draft.url() + "/checks", false);
   }
 
   private String path() {
@@ -120,12 +138,17 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     return draft.builderUrl(at.equals(path() + ".referral") ? at + ".asks" : at);
   }
 
-  private String insertUrl(PathwayLayout.Position position) {
+  /**
+   * The steps below a new one wait for it by default, unless that would hold up a statutory step.
+   */
+  private String insertUrl(PathwayLayout.Position position, StatutorySteps statutory) {
     String query =
         Stream.concat(
                 PathwayGraph.linkCodes(position.after()).stream()
                     .map(link -> FOLLOWS + "=" + Urls.encode(link)),
-                position.before().stream().map(step -> PRECEDES + "=" + Urls.encode(step)))
+                position.before().stream()
+                    .filter(step -> !statutory.dependOn(review, step))
+                    .map(step -> PRECEDES + "=" + Urls.encode(step)))
             .collect(Collectors.joining("&"));
     return draft.builderUrl(PathwayGraph.stepsPath(review)) + (query.isEmpty() ? "" : "?" + query);
   }
@@ -171,13 +194,13 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     Function<LocalDate, String> format =
         day -> (day.isBefore(today.plusMonths(9)) ? DAY : DAY_AND_YEAR).format(day);
     return PathwayLayout.of(review).steps().stream()
-        .filter(SampleDates::hasDeadline)
-        .sorted(Comparator.comparing(step -> now.due(step).orElse(LocalDate.MAX)))
+        .filter(step -> now.due(step).isPresent())
+        .sorted(Comparator.comparing(step -> now.due(step).orElseThrow()))
         .map(
             step ->
                 new PathwayPage.DueDate(
                     new StepSummary(framework, review, step).name(),
-                    now.due(step).map(format).orElse("Depends on the case"),
+                    now.due(step).map(format).orElseThrow(),
                     oldReview
                         .flatMap(type -> type.step(step.id()))
                         .flatMap(old -> before.orElseThrow().due(old))
@@ -194,10 +217,11 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
             .flatMap(limit -> limit.shape().anchors().stream())
             .flatMap(DeadlineAnchor::parts)
             .anyMatch(DeadlineAnchor.NextMeeting.class::isInstance);
-    return "These dates assume that each step is completed on its due date"
+    return "These dates assume that each step is completed on the last working day that meets its deadline"
         + (meets
             ? ", and a wait of " + SampleDates.WEEKS_TO_MEETING + " weeks for a meeting."
-            : ".");
+            : ".")
+        + " A deadline that counts from an undated step is left out.";
   }
 
   private List<Link> links(String url) {

@@ -94,6 +94,9 @@ public class SubmitDraftController extends AbstractController {
     OpenDraft open = open();
     DraftRow draft = open.draft().draft();
     int seen = DraftRevisionToken.parse(data.text("revision"), draft);
+    if (seen == draft.revision() && reviewer.hasUnseenQuestions(open, data)) {
+      return showNewQuestions(open, data);
+    }
     DraftReviewForm.Answered answered =
         seen == draft.revision()
             ? reviewer.answer(open, data, true)
@@ -101,20 +104,33 @@ public class SubmitDraftController extends AbstractController {
     if (!answered.errors().isEmpty()) {
       return rejectAnswers(open, data, answered.errors());
     }
+    return flow(open).ifValid(data, () -> saveAndSend(open, seen, answered.policy(), data));
+  }
+
+  /** An answer that changes the policy can raise further questions, which come before sending. */
+  private Response saveAndSend(OpenDraft open, int seen, PolicyText answered, FormData data) {
+    int revision = save(open, seen, answered);
+    if (revision != seen && !answered.text().equals(open.draft().policy().text())) {
+      OpenDraft saved = open();
+      if (reviewer.hasUnseenQuestions(saved, FormData.empty())) {
+        return showNewQuestions(saved, data);
+      }
+    }
+    PolicyVersionCommand command =
+        new PolicyVersionCommand.SendDraft(
+            open.draft().draft().id(), revision, FROM.get(data), SUMMARY.get(data));
     return flow(open)
         .submit(
             data,
-            options -> {
-              int revision = save(open, seen, answered.policy());
-              PolicyVersionCommand command =
-                  new PolicyVersionCommand.SendDraft(
-                      draft.id(), revision, FROM.get(data), SUMMARY.get(data));
-              return versionService.execute(user(), command, options);
-            },
+            options -> versionService.execute(user(), command, options),
             view ->
                 PageResponses.redirectTo(
                     PolicyUrls.proposal(open.caller(), view.version()),
                     FlashMessage.SENT_FOR_APPROVAL));
+  }
+
+  private Response showNewQuestions(OpenDraft open, FormData data) {
+    return flow(open).show(data.with("unsent", "yes"));
   }
 
   private FormFlow flow(OpenDraft open) {

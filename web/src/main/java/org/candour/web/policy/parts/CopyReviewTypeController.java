@@ -16,6 +16,7 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -91,13 +92,16 @@ public class CopyReviewTypeController extends AbstractController {
     return errors;
   }
 
-  private static ReviewCopy.Added add(EditablePolicy policy, FormData data) {
+  private ReviewCopy.Added add(EditablePolicy policy, FormData data) {
     if (!data.is(LIKE, BLANK)) {
       return ReviewCopy.of(policy, data.text(LIKE), data.text(NAME));
     }
     boolean offered = categories(policy).containsKey(data.text(CATEGORY));
     return ReviewCopy.blank(
-        policy, data.text(NAME), offered ? data.text(CATEGORY) : USUAL_CATEGORY);
+        policy,
+        data.text(NAME),
+        offered ? data.text(CATEGORY) : USUAL_CATEGORY,
+        LondonTime.dayOf(now()));
   }
 
   private static FormPage page(OpenDraft draft) {

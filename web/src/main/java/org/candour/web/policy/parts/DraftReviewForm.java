@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.DraftComparison;
@@ -92,6 +93,21 @@ public class DraftReviewForm {
       }
     }
     return new Answered(errors.isEmpty() ? review.get().apply(answers) : policy, errors);
+  }
+
+  /**
+   * Returns whether the draft has a required question that a form did not show, or may have one
+   * because its examples are still running.
+   */
+  public boolean hasUnseenQuestions(OpenDraft draft, FormData sent) {
+    Set<String> shown = QuestionView.answers(sent).keySet();
+    return DraftComparison.of(draft.base(), draft.read())
+        .map(
+            comparison ->
+                review(draft, comparison, ANSWER_TIMEOUT)
+                    .map(review -> review.questions().hasRequiredBeyond(shown))
+                    .orElse(true))
+        .orElse(false);
   }
 
   private static String unansweredMessage(

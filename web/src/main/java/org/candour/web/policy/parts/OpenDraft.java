@@ -1,12 +1,18 @@
 package org.candour.web.policy.parts;
 
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftView;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.form.DefaultSource;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
@@ -50,6 +56,19 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
   /** Returns the formatter that words validation messages without ids. */
   public FormErrorFormatter plainChecks() {
     return FormErrorFormatter.of(read, base);
+  }
+
+  /**
+   * Returns a form's initial values with this draft's source for a new rule, if it asks for one.
+   */
+  public Map<String, List<String>> withDefaultSource(
+      Map<String, List<String>> values, LocalDate today) {
+    Map<String, List<String>> all = new LinkedHashMap<>(values);
+    if (values.containsKey(NewSourceDocument.NAME)) {
+      List<String> published = base.text().map(EditablePolicy::rules).orElse(List.of());
+      read.text().ifPresent(policy -> all.putAll(DefaultSource.in(policy, published, today)));
+    }
+    return all;
   }
 
   public int newestRevision() {

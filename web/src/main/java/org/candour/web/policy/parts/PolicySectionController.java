@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.DependentEdits;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyEditForm;
@@ -25,6 +26,7 @@ import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
@@ -108,7 +110,9 @@ public class PolicySectionController extends AbstractController {
             ? PageResponses.redirectTo(draft.addUrl(list.get()))
             : flow(draft, request, draft.newestRevision())
                 .show(
-                    PolicyFormAdapter.initialFormData(editForm.currentValues())
+                    PolicyFormAdapter.initialFormData(
+                            draft.withDefaultSource(
+                                editForm.currentValues(), LondonTime.dayOf(now())))
                         .with(OpenDraft.BACK, back));
       }
     };
@@ -146,7 +150,11 @@ public class PolicySectionController extends AbstractController {
             draft
                 .returnUrl(formData)
                 .orElse(PolicySectionPageFactory.chapterUrl(draft, request.at())))
-        : save(draft, request, formData, YamlEdits.apply(policy.yaml(), edits));
+        : save(
+            draft,
+            request,
+            formData,
+            DependentEdits.apply(policy, YamlEdits.apply(policy.yaml(), edits)));
   }
 
   /** A failed save is shown against the newest revision, so that resubmitting succeeds. */

@@ -17,6 +17,11 @@ public record SettingsPage(List<OptionCard> options) {
     options.add(
         new OptionCard(
             "Policy", "Types of review, groups, forms and deadlines.", base + "/policy"));
+    if (caller.canEditPolicy()) {
+      options.add(
+          new OptionCard(
+              "Set-up", "Set-up tasks, local choices and assumptions.", base + "/policy/tasks"));
+    }
     options.add(
         new OptionCard(
             "Non-working days", "The days that deadlines do not count.", base + "/calendar"));

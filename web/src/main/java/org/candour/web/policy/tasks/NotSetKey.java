@@ -26,8 +26,6 @@ final class NotSetKey {
           new Wording("How it decides", "How this body decides is not set by this framework."),
           "tests",
           new Wording("Tests", "No test of its own is set by this framework."),
-          "limits",
-          new Wording("By when", "No day is set by this framework."),
           "silence means",
           new Wording(
               "No answer",

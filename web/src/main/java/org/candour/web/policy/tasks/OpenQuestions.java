@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.policy.SetupTaskState;
+import org.candour.config.form.RuleDefaults;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
@@ -60,9 +61,9 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
     return Stream.concat(notSet.stream(), readings.stream());
   }
 
-  /** Returns the hash of each question's sentence. */
-  public List<ByteString> sentences() {
-    return all().map(Question::sentence).toList();
+  /** Returns the hash of each assumption that is still to be confirmed. */
+  public List<ByteString> assumptions() {
+    return readings.stream().map(Question::sentence).toList();
   }
 
   public int count() {
@@ -81,7 +82,7 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
 
   private static Stream<Question> notSetQuestions(PolicyChapter chapter, PolicyClause clause) {
     return clause.statements().stream()
-        .filter(policyStatement -> policyStatement.silent())
+        .filter(policyStatement -> isOpenChoice(clause, policyStatement))
         .map(
             policyStatement ->
                 new Question(
@@ -92,6 +93,16 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
                     clause.rule().id().value(),
                     "",
                     NotSetKey.of(chapter, policyStatement)));
+  }
+
+  /**
+   * "No deadline" is an answer. So is whatever an author left unset on the form that added a step
+   * or panel, or the list would grow with every addition.
+   */
+  private static boolean isOpenChoice(PolicyClause clause, PolicyStatement statement) {
+    return statement.silent()
+        && !statement.at().endsWith(".limits")
+        && !RuleDefaults.isOwn(clause.rule().id().value());
   }
 
   private static Question interpretationQuestion(PlainPolicy policy, Rule rule) {

@@ -244,13 +244,16 @@ public class AttentionLinks {
       known =
           new OpenSentences(
               caller.framework(),
-              OpenQuestions.of(PlainPolicy.of(caller.framework()), Set.of()).sentences());
+              OpenQuestions.of(PlainPolicy.of(caller.framework()), Set.of()).assumptions());
       openSentences.put(caller.user().partnership(), known);
     }
     return known.hashes();
   }
 
-  /** Links to the remaining setup tasks of a partnership that started from a template. */
+  /**
+   * Links to a template's unconfirmed assumptions. Local choices are optional, so they are left
+   * out.
+   */
   private List<Link> setupTasks(Caller caller, Optional<SetupTaskState> setup) {
     long open =
         setup.map(SetupTaskState::acceptedUnchanged).stream()
@@ -263,8 +266,8 @@ public class AttentionLinks {
         : List.of(
             Link.to(
                 "Finish setting up your policy: "
-                    + Plural.count(open, "point")
-                    + " to set or confirm",
+                    + Plural.count(open, "assumption")
+                    + " to confirm",
                 Urls.of("p", caller.user().partnership().value(), "policy", "tasks")));
   }
 }

@@ -22,6 +22,7 @@ import org.candour.config.builder.BuilderForm;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.domain.framework.Framework;
@@ -179,5 +180,20 @@ class PathwayPagesTest {
         .extracting(Element::ownText)
         .containsExactly("Undo");
     assertThat(page.select("[role=alert] button").text()).isEqualTo("Undo: New step");
+  }
+
+  @Test
+  void no_plus_makes_a_statutory_step_wait() {
+    EditablePolicy policy =
+        TemplateDraft.withStep(Map.of("name", "Log it", "who", "business-manager"));
+    Document page =
+        pathway(
+            draft(partnerships().findFirst().orElseThrow(), text -> policy.yaml()),
+            policy.framework().orElseThrow().caseTypes().get(0));
+
+    assertThat(page.select("a[href*=precedes]").eachAttr("href"))
+        .singleElement()
+        .asString()
+        .endsWith("?precedes=log-it");
   }
 }

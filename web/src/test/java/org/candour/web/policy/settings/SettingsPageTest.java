@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsPageTest {
   @ParameterizedTest
   @CsvSource({
-    "BUSINESS_UNIT, people policy calendar history retention subject-access callbacks",
+    "BUSINESS_UNIT, people policy tasks calendar history retention subject-access callbacks",
     "SCRUTINEER, people policy calendar history",
     "MEMBER, people policy calendar"
   })

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.candour.application.common.request.TemplateParameters;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.config.FrameworkReader;
 import org.candour.config.TemplateCatalogue;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.framework.Framework;
@@ -19,6 +21,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
+import org.candour.web.policy.builder.TemplateDraft;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
 import org.candour.web.policy.tasks.SetupStep.Status;
 import org.junit.jupiter.api.DisplayName;
@@ -110,5 +113,24 @@ class OpenQuestionsTest {
         .contains("bodies.safeguarding-partners.chair")
         .doesNotContain(
             "bodies.safeguarding-partners.quorum", "bodies.safeguarding-partners.decides by");
+  }
+
+  @Test
+  void does_not_grow_as_steps_and_panels_are_added() {
+    EditablePolicy draft =
+        TemplateDraft.withStep(
+            Map.of(
+                "name",
+                "Triage",
+                "who",
+                "who-new",
+                "who-new",
+                "Triage Group",
+                "who-type",
+                "bodies"));
+
+    assertThat(OpenQuestions.of(PlainPolicy.of(draft.framework().orElseThrow()), Set.of()).notSet())
+        .isEqualTo(OpenQuestions.of(POLICY, Set.of()).notSet())
+        .noneMatch(question -> question.about().endsWith("Deadline"));
   }
 }
