@@ -981,7 +981,7 @@ components:
       properties:
         deadline: { description: The time limits in words. }
         after: { description: "The steps that it waits for, each as `step` or `step=outcome`." }
-        sampleDue: { description: Assumes that earlier steps are completed on their due dates. }
+        sampleDue: { description: "The last working day that meets its deadline, if earlier steps are completed on theirs. Not given if it counts from an undated step." }
         unreachable: { description: Why some or all cases never reach it. }
     PolicyMatches:
       x-record: org.candour.api.policy.PolicySearchResponse

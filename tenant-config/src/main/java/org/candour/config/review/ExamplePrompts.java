@@ -116,11 +116,7 @@ final class ExamplePrompts {
 
   private Prompt prompt(String cause, List<ExampleResult> results) {
     ExampleResult clearest =
-        results.stream()
-            .min(
-                Comparator.comparing((ExampleResult result) -> !isNewlyInquorate(result))
-                    .thenComparing(ExamplePrompts::obscurity))
-            .orElseThrow();
+        results.stream().min(Comparator.comparing(this::obscurity)).orElseThrow();
     FailingExampleGroup group = new FailingExampleGroup(cause, results);
     List<String> unfixable =
         results.stream()
@@ -162,7 +158,10 @@ final class ExamplePrompts {
         (examples, answer) -> accept(examples, cause, ids));
   }
 
-  private static int obscurity(ExampleResult result) {
+  private int obscurity(ExampleResult result) {
+    if (isNewlyInquorate(result)) {
+      return result.now().containsKey(List.of("refused")) ? -2 : -1;
+    }
     List<String> kinds = List.of("due", "quorum", "steps", "refused");
     return result.now().keySet().stream()
         .filter(key -> !key.isEmpty() && kinds.contains(key.get(0)))

@@ -76,7 +76,7 @@ class DraftQuestionsTest {
         .containsExactly("Is “Referrer told” still needed when the review ends?");
     assertThat(questions.unanswered(Map.of())).as("it carries a national rule").hasSize(1);
     for (String choice : List.of("keep", "skip")) {
-      assertThat(DraftQuestions.about(compare(BASE, answer(questions, draft, choice))).all())
+      assertThat(DraftQuestions.about(compare(base, answer(questions, draft, choice))).all())
           .isEmpty();
     }
   }
