@@ -7,6 +7,7 @@ import static org.candour.config.review.Drafts.lines;
 import static org.candour.config.review.Drafts.parsed;
 import static org.candour.config.review.Drafts.put;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ class DraftQuestionsTest {
         .containsExactly("Is “Referrer told” still needed when the review ends?");
     assertThat(questions.unanswered(Map.of())).as("it carries a national rule").hasSize(1);
     for (String choice : List.of("keep", "skip")) {
-      assertThat(DraftQuestions.about(compare(BASE, answer(questions, draft, choice))).all())
+      assertThat(DraftQuestions.about(compare(base, answer(questions, draft, choice))).all())
           .isEmpty();
     }
   }
@@ -157,7 +158,11 @@ class DraftQuestionsTest {
             text ->
                 assertThat(
                         parsed(
-                                ReviewCopy.blank(editable(text), "Near miss", "learning review")
+                                ReviewCopy.blank(
+                                        editable(text),
+                                        "Near miss",
+                                        "learning review",
+                                        LocalDate.of(2026, 6, 1))
                                     .text())
                             .framework()
                             .orElseThrow()
