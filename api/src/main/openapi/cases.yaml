@@ -802,6 +802,90 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/CaseReturns" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/upload/form:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+      - { name: agency, in: path, required: true, description: The id of the agency that is asked., schema: { type: string } }
+    get:
+      operationId: getReturnWordForm
+      tags: [cases]
+      summary: Download the blank Word form of a request
+      description: For the agency and the business unit. It has the case's reference and no names.
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            application/vnd.openxmlformats-officedocument.wordprocessingml.document:
+              schema: { type: string, format: binary }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/upload:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+      - { name: agency, in: path, required: true, description: The id of the agency that is asked., schema: { type: string } }
+    post:
+      operationId: uploadReturn
+      tags: [cases]
+      summary: Upload a return and read its answers
+      description: |
+        The request body is the raw file. It is held for one day, and nothing joins the case until `saveUploadedReturn`.
+        A Word form for another case is refused. The default size limit is 100 MB.
+      parameters:
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Return.docx } }
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "200":
+          description: What was read, for checking.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReturnUpload" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/upload/save:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+      - { name: agency, in: path, required: true, description: The id of the agency that is asked., schema: { type: string } }
+    post:
+      operationId: saveUploadedReturn
+      tags: [cases]
+      summary: Save an uploaded file as an agency's return
+      description: |
+        Attaches the file and sends the return. Questions may be left unanswered. If the policy needs a manager's approval,
+        an agency's own upload replaces its draft instead. Maximum body size: 4 MB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/UploadedReturn" }
+            example: { upload: q3Zk8w, sender: Priya Nair, received: "2026-01-20" }
+      responses:
+        "200":
+          description: The return as it is now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ChangedReturn" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/changes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1231,6 +1315,36 @@ components:
         answer: { type: string, maxLength: 200 }
         givenBy: { type: string, maxLength: 200 }
         matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
+    ReturnUpload:
+      x-record: org.candour.api.cases.returns.ReturnUploadResponse
+      properties:
+        upload: { description: "Names the file when saving it, for this caller and this return only." }
+        fileOnly: { description: Whether the file is not a form from which answers can be read. }
+        sender: { description: The name written on the form. }
+        answer: { description: "The type of return on the form, or the first if it gives none. Absent if it is unclear." }
+        answers: { description: "The answers and events that could be read, by question." }
+        otherText: { description: "Text that answers no question, and stays only in the file." }
+    ReturnUploadDoubt:
+      x-record: org.candour.api.cases.returns.ReturnUploadResponse$DoubtResponse
+      properties:
+        question: { description: "The question's id, or `@answer` for the type of return." }
+        written: { description: "The text in the file, by question or by column of the chronology." }
+        leftOut: { description: Whether it is missing from `answers`. }
+    UploadedReturn:
+      type: object
+      additionalProperties: false
+      required: [upload]
+      properties:
+        upload: { type: string, maxLength: 2000, description: From `uploadReturn`. }
+        sender: { type: string, maxLength: 200, description: "Who sent it. Required of the business unit, and not given by the agency." }
+        received: { type: string, format: date, description: When the business unit received it. The default is today. }
+        answer: { type: string, description: The type of return. The default is the first that the policy lists. }
+        answers: { type: object, additionalProperties: true, description: "The `answers` from `uploadReturn`, with any corrections. Only these are recorded." }
+        restrictedQuestions: { type: array, items: { type: string }, description: Restricting an answer also restricts the file. }
+        restrictFile: { type: boolean }
+        manager: { type: string, description: "The colleague who is to approve it, if the policy needs that." }
+        why: { type: string, description: The reason for not following the procedure. }
+        matchReason: { type: string, description: "In a matter, why text that may identify someone can be shared." }
     CloseReturn:
       type: object
       description: Stops waiting for the return. Withdraw the entry to reopen it.

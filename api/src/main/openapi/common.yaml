@@ -596,6 +596,7 @@ components:
             - agencies-named
             - agencies-asked
             - return-closed
+            - return-uploaded
             - more-time-asked
             - colleague-proposed
             - return-proposal-answered

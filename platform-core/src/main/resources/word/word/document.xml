@@ -10,9 +10,15 @@
 <w:p><w:pPr><w:pStyle w:val="$piece.style"/></w:pPr>#text($piece.lines)</w:p>
 #else
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="5000" w:type="pct"/><w:tblLook w:val="0020" w:firstRow="1" w:lastRow="0" w:firstColumn="0" w:lastColumn="0" w:noHBand="1" w:noVBand="1"/><w:tblCaption w:val="$piece.style"/></w:tblPr>
-<w:tblGrid>#foreach($cell in $piece.rows.get(0))<w:gridCol w:w="$piece.width"/>#end</w:tblGrid>
+#set($widths = $piece.widths())
+#set($blank = $piece.isBlank())
+<w:tblGrid>#foreach($width in $widths)<w:gridCol w:w="$width"/>#end</w:tblGrid>
 #foreach($row in $piece.rows)
-<w:tr><w:trPr><w:cantSplit/>#if($foreach.index == 0)<w:tblHeader/>#end</w:trPr>#foreach($cell in $row)<w:tc><w:tcPr><w:tcW w:w="$piece.width" w:type="dxa"/></w:tcPr><w:p>#text($cell)</w:p></w:tc>#end</w:tr>
+#if($blank && $foreach.first)
+<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($cell in $row)<w:tc><w:tcPr><w:tcW w:w="$widths.get($foreach.index)" w:type="dxa"/><w:shd w:val="clear" w:color="auto" w:fill="E8F1F8"/></w:tcPr><w:p><w:pPr><w:keepNext/></w:pPr>#foreach($line in $cell)<w:r>#if(!$foreach.first)<w:rPr><w:b w:val="0"/><w:sz w:val="20"/></w:rPr><w:br/>#end<w:t xml:space="preserve">$line</w:t></w:r>#end</w:p></w:tc>#end</w:tr>
+#else
+<w:tr><w:trPr>#if($blank)<w:trHeight w:val="680"/>#else<w:cantSplit/>#end#if($foreach.index == 0)<w:tblHeader/>#end</w:trPr>#foreach($cell in $row)<w:tc><w:tcPr><w:tcW w:w="$widths.get($foreach.index)" w:type="dxa"/></w:tcPr><w:p>#text($cell)</w:p></w:tc>#end</w:tr>
+#end
 #end
 </w:tbl>
 <w:p/>

@@ -5,6 +5,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import org.candour.application.cases.files.HeldFile;
 import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.packs.PackService.OpenedPack;
@@ -35,6 +36,11 @@ public final class DownloadResponses {
     return download(file.view().name(), file.view().file().type(), file::writeTo)
         .header(HttpHeaders.CONTENT_LENGTH, file.view().file().length())
         .build();
+  }
+
+  /** Sends a file that is waiting to be checked back to the person who uploaded it. */
+  public static Response held(HeldFile file) {
+    return download(file.name(), file.stored().type(), file.content().source()::writeTo).build();
   }
 
   /** Sends a published file under its public title. */

@@ -36,7 +36,7 @@ class RetentionCoverageTest {
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       SubjectRecorded
-      ReturnClosed MoreTimeAsked ColleagueProposed ReturnProposalAnswered
+      ReturnClosed ReturnUploaded MoreTimeAsked ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
       AuditConcernUpdated

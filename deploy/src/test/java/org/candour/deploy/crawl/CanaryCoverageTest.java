@@ -96,6 +96,7 @@ class CanaryCoverageTest {
                   + " ReturnProposalAnswered CloseReturn ReturnClosed ChangeReturnDueDate"
                   + " RecordNilReturn RestrictReturn ReturnRestricted"),
           Map.entry(Canary.RETURN, "SendReturn StepDone"),
+          Map.entry(Canary.RETURN_SENDER, "UploadReturn ReturnUploaded"),
           Map.entry(Canary.RETURN_FILE, "AttachFile FileAttached"),
           Map.entry(Canary.RETURN_CORRECTION, "Correct Corrected"),
           Map.entry(Canary.DRAFT_RETURN, "SaveReturn"),

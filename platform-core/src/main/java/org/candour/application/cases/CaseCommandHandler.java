@@ -27,6 +27,7 @@ import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.matters.MatterRepository;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -40,7 +41,9 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.proof.ByteString;
@@ -243,6 +246,24 @@ public record CaseCommandHandler(CommandContext context) {
     if (event instanceof CorrectionEvent.Corrected correction
         && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
       keepReadReturn(context.openCase(row.reference()), correction.place());
+      return withdraw(row, journal, correction);
+    }
+    return append(row, journal, events);
+  }
+
+  /** Withdraws an entry and, if it is an uploaded return, its original. */
+  public UpdatedCase withdraw(
+      CaseRow row, PartnershipData.StoredJournal journal, CorrectionEvent.Corrected withdrawal) {
+    List<JournalEvent> events = new ArrayList<>(List.of(withdrawal));
+    if (journal
+                .entries()
+                .find(withdrawal.place())
+                .filter(KnownEntry::isActive)
+                .map(KnownEntry::event)
+                .orElse(null)
+            instanceof ProgressEvent.StepDone sent
+        && new Value.YesNo(true).equals(withdrawal.answers().get(withdrawal.field()))) {
+      UploadedReturn.withdrawalOfOriginal(sent, journal.entries()).ifPresent(events::add);
     }
     return append(row, journal, events);
   }

@@ -7,6 +7,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +78,26 @@ public final class DocxWriter {
    */
   public record Piece(
       String style, List<String> lines, List<List<List<String>>> rows, Optional<Image> image) {
-    /** Returns the width of each column. */
-    public int width() {
-      return TEXT_WIDTH / rows.get(0).size();
+    /** Whether it is a table to fill in, whose rows need room and may run over a page. */
+    public boolean isBlank() {
+      int labels = rows.get(0).size() > 1 ? 1 : 0;
+      return rows.size() > 1
+          && rows.stream()
+              .skip(1)
+              .flatMap(row -> row.stream().skip(labels))
+              .allMatch(List::isEmpty);
+    }
+
+    /** Returns the width of each column. In a table to fill in, longer headings get more. */
+    public List<Integer> widths() {
+      int columns = rows.get(0).size();
+      if (!isBlank()) {
+        return Collections.nCopies(columns, TEXT_WIDTH / columns);
+      }
+      List<String> heads = rows.get(0).stream().map(head -> String.join(" ", head)).toList();
+      return ColumnWidths.of(new Passage.Table(style, heads, List.of())).stream()
+          .map(percent -> TEXT_WIDTH * percent / 100)
+          .toList();
     }
   }
 

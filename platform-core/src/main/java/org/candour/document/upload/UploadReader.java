@@ -2,6 +2,7 @@ package org.candour.document.upload;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.candour.document.inspect.InspectedText;
 import org.candour.document.inspect.TextInspector;
@@ -14,6 +15,7 @@ import org.candour.document.pdf.PdfLockDetector;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
+import org.candour.document.text.DocumentText;
 import org.candour.document.text.TextExtractor;
 import org.candour.document.worker.FileContent;
 import org.candour.document.worker.FileTask;
@@ -68,6 +70,21 @@ public record UploadReader(String partnership) {
       throw new UnreadableFileException(Reason.TOO_LARGE);
     }
     return run(file, content -> TextExtractor.extract(content, mediaType, TEXT_LIMITS).plainText());
+  }
+
+  /** Returns the paragraphs and tables that a reader of the file sees, in order. */
+  public DocumentText visibleBlocks(FileContent file, String mediaType)
+      throws IOException, UnreadableFileException {
+    if (file.length() > TextExtractor.MAX_FILE_BYTES) {
+      throw new UnreadableFileException(Reason.TOO_LARGE);
+    }
+    return run(
+        file,
+        content -> {
+          DocumentText text =
+              TextExtractor.extract(content, mediaType, TextExtractor.Limits.DEFAULT);
+          return new DocumentText(text.blocks(), text.features(), List.of());
+        });
   }
 
   /** Returns all the text that is stored in the file. Any failure is reported as unchecked. */

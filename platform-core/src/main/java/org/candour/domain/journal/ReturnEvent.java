@@ -81,6 +81,22 @@ public sealed interface ReturnEvent extends StepEvent {
     }
   }
 
+  /**
+   * The return came as a file. The entry that sends it follows, at once or after approval.
+   *
+   * @param file the sequence number of the entry that attached the original
+   */
+  @Stored("return-uploaded")
+  record ReturnUploaded(
+      String review, String step, String agency, long file, Map<String, Value> answers)
+      implements ReturnEvent {
+    public static final String SENDER = "return-sender";
+
+    public ReturnUploaded {
+      answers = Map.copyOf(answers);
+    }
+  }
+
   /** Returns the text of one of its answers; empty if there is none or it was erased. */
   default Optional<String> text(String key) {
     return Optional.ofNullable(answers().get(key))

@@ -252,6 +252,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ReturnEvent.ReturnClosed.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
     row(ReturnEvent.ReturnProposalAnswered.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
     row(ReturnEvent.ReturnRestricted.class, AGENCY, NO_TEXT, ORIGINAL);
+    row(ReturnEvent.ReturnUploaded.class, AGENCY, SHARED_IN_MATTER, ORIGINAL);
     row(ReviewEvent.CaseOpened.class, REVIEW, NO_TEXT, ORIGINAL);
     row(ReviewEvent.CaseSetAside.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.FactsRecorded.class, REFERRAL, CONFINED, ORIGINAL);

@@ -23,6 +23,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -54,7 +55,8 @@ public final class RestrictedContent {
   public static RestrictedContent in(List<JournalEntry> journal) {
     Map<Long, ReturnEvent.ReturnRestricted> byEntry = new HashMap<>();
     for (ReturnEvent.ReturnRestricted restriction : latest(journal)) {
-      versionsOf(restriction.files(), journal).forEach(file -> byEntry.put(file, restriction));
+      versionsOf(filesOf(restriction, journal), journal)
+          .forEach(file -> byEntry.put(file, restriction));
       for (JournalEntry entry : journal) {
         if (holdsAnswers(entry.event(), restriction, byEntry)) {
           byEntry.put(entry.sequence(), restriction);
@@ -84,6 +86,21 @@ public final class RestrictedContent {
         .forEach(
             event -> byReturn.put(List.of(event.review(), event.step(), event.agency()), event));
     return byReturn.values();
+  }
+
+  /** The original of an uploaded return holds every answer, so restricting one restricts it too. */
+  private static Set<Long> filesOf(
+      ReturnEvent.ReturnRestricted restriction, List<JournalEntry> journal) {
+    Set<Long> files = new HashSet<>(restriction.files());
+    for (JournalEntry entry : journal) {
+      if (!restriction.questions().isEmpty()
+          && entry.event() instanceof ReturnEvent.ReturnUploaded upload
+          && ReviewStepKey.from(upload).equals(ReviewStepKey.from(restriction))
+          && upload.agency().equals(restriction.agency())) {
+        files.add(upload.file());
+      }
+    }
+    return files;
   }
 
   private static Set<Long> versionsOf(Set<Long> files, List<JournalEntry> journal) {

@@ -34,6 +34,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
@@ -119,8 +120,21 @@ final class CorrectionValidator {
     }
   }
 
-  /** An agency's answer belongs to the agency, not to the person who recorded it. */
+  /** An agency's answer and its uploaded original belong to the agency, whoever recorded them. */
   private static boolean isFromCallersAgency(JournalEntry entry, CaseContext context) {
+    if (entry.event().attachedFile().isPresent()) {
+      return context
+          .caseFile()
+          .journal()
+          .active(ReturnEvent.ReturnUploaded.class)
+          .filter(upload -> upload.file() == entry.sequence())
+          .flatMap(
+              upload ->
+                  AgencyReturn.find(
+                      context.assessment(), upload.review(), upload.step(), upload.agency())
+                      .stream())
+          .anyMatch(of -> !of.status().isAnswered() && context.worksFor(of.agency()));
+    }
     return entry.event() instanceof StepDone done
         && done.agency().filter(a -> context.holds(new Owner.OfAgency(a, a))).isPresent();
   }

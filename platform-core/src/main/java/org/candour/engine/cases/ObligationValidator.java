@@ -1,9 +1,12 @@
 package org.candour.engine.cases;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -18,6 +21,7 @@ import org.candour.engine.assessment.AskedAgencies;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReturnContent;
@@ -58,7 +62,7 @@ final class ObligationValidator {
           Commission.UNNAMED);
     }
     ReferralValidator.AnswerSetValidator.validate(
-        step.questions(),
+        questionsToCheck(stepDone, step, context, result),
         stepDone.answer().orElse(""),
         stepDone.answers(),
         context.assessment().facts(),
@@ -92,6 +96,28 @@ final class ObligationValidator {
         result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
       }
     }
+  }
+
+  /** A blank in an uploaded return is noted, never refused, because its author may not be there. */
+  private static List<PathwayQuestion> questionsToCheck(
+      StepDone sent, Step.Obligation step, CaseContext context, ValidationResult result) {
+    if (sent.agency().isEmpty()
+        || UploadedReturn.of(sent, context.caseFile().journal()).isEmpty()) {
+      return step.questions();
+    }
+    List<PathwayQuestion> checked = new ArrayList<>();
+    for (PathwayQuestion question : step.questions()) {
+      if (sent.answers().containsKey(question.field().id())
+          || !UploadedReturn.mayLeaveBlank(question, step)) {
+        checked.add(question);
+      } else if (question.applies(sent.answer().orElse(""), context.assessment().facts())
+          && question.validate(sent.answers()).isPresent()) {
+        result.note(
+            question.rule(),
+            "No answer to “" + question.field().label() + "” was read from the file.");
+      }
+    }
+    return checked;
   }
 
   private static void requireContent(

@@ -12,10 +12,11 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
-/** Validates closing a return, restricting parts of it, and its agency's proposals. */
+/** Validates uploading or closing a return, restricting parts of it, and its agency's proposals. */
 record ReturnEventValidator(CaseContext context, ValidationResult result) {
 
   void validate(ReturnEvent event) {
@@ -29,6 +30,8 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
           Reason.integrity("agency", "That agency has not been asked for this return."));
     } else if (event instanceof ReturnEvent.ReturnRestricted restricted) {
       validateRestriction(restricted, found.get());
+    } else if (event instanceof ReturnEvent.ReturnUploaded uploaded) {
+      validateUpload(uploaded, found.get());
     } else if (!found.get().status().isOwed()) {
       result.addViolation(
           Reason.integrity("agency", "This return is not outstanding.")
@@ -47,6 +50,10 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
       refusal =
           Optional.of("Only the business unit can close a return or answer a proposal.")
               .filter(text -> !unit);
+    } else if (event instanceof ReturnEvent.ReturnUploaded) {
+      refusal =
+          Optional.of("Only the agency or the business unit can upload a return.")
+              .filter(text -> !unit && !agency);
     } else if (event instanceof ReturnEvent.ReturnRestricted) {
       refusal =
           Optional.of("Only the agency or the business unit can restrict a return.")
@@ -140,14 +147,30 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
       result.addViolation(
           Reason.input("questions", "Select only answers that can be restricted in this return."));
     }
-    List<Long> files =
-        of.entries(context.caseFile().journal())
-            .filter(known -> known.event().attachedFile().isPresent())
-            .map(KnownEntry::sequence)
-            .toList();
-    if (!files.containsAll(restricted.files())) {
+    if (!filesOf(of).containsAll(restricted.files())) {
       result.addViolation(
           Reason.input("files", "Select only files that are attached to this return."));
     }
+  }
+
+  private void validateUpload(ReturnEvent.ReturnUploaded uploaded, AgencyReturn of) {
+    result.addViolation(UploadedReturn.checkAwaited(of));
+    if (!filesOf(of).contains(uploaded.file())) {
+      result.addViolation(Reason.input("file", "That file is not attached to this return."));
+    }
+    String sender = uploaded.text(ReturnEvent.ReturnUploaded.SENDER).orElse("");
+    if (sender.isBlank() && context.isBusinessUnit()) {
+      result.addViolation(Reason.input("sender", "Enter who sent the return."));
+    } else if (TextInput.length(sender) > FieldKind.LONGEST_TEXT) {
+      result.addViolation(
+          Reason.input("sender", "Enter " + FieldKind.LONGEST_TEXT + " characters or fewer."));
+    }
+  }
+
+  private List<Long> filesOf(AgencyReturn of) {
+    return of.entries(context.caseFile().journal())
+        .filter(known -> known.event().attachedFile().isPresent())
+        .map(KnownEntry::sequence)
+        .toList();
   }
 }

@@ -53,6 +53,7 @@ public final class FrameworkNames {
       case AgencyEvent.AgenciesAsked.PERIOD_FROM -> "Start of the period to cover";
       case AgencyEvent.AgenciesAsked.PERIOD_TO -> "End of the period to cover";
       case ReturnEvent.REASON -> "Reason";
+      case ReturnEvent.ReturnUploaded.SENDER -> "Sent by";
       case ReturnEvent.ColleagueProposed.COLLEAGUE -> "Colleague’s name";
       case ReturnEvent.ColleagueProposed.EMAIL -> "Colleague’s email address";
       case ReturnEvent.ColleagueProposed.TELEPHONE -> "Colleague’s telephone number";

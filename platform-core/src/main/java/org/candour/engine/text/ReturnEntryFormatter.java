@@ -17,6 +17,10 @@ record ReturnEntryFormatter(CaseNames names) {
           "More time requested",
           agency + " asked for until " + LondonTime.format(asked.until()) + ".");
     }
+    if (event instanceof ReturnEvent.ReturnUploaded uploaded) {
+      return EntryText.of(
+          "Return uploaded", agency + ": the file in entry " + uploaded.file() + ".");
+    }
     if (event instanceof ReturnEvent.ColleagueProposed) {
       return EntryText.of("Colleague proposed as contact", agency + ".");
     }

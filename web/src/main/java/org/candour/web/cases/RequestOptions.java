@@ -15,18 +15,24 @@ import org.candour.web.common.Urls;
  *
  * @param moreTime the URL for asking for more time; empty if it has no due date or is not owed
  * @param colleague the URL for proposing a colleague; empty if it is not owed
+ * @param upload the URL for uploading the return; empty, like its Word form, if it takes no file
  * @param notices what has become of its proposals, or that the request is closed
  */
-public record RequestOptions(String moreTime, String colleague, List<String> notices) {
+public record RequestOptions(
+    String moreTime, String colleague, String wordForm, String upload, List<String> notices) {
 
   public static RequestOptions of(ReturnView request) {
     CaseView view = request.inCase();
     AgencyReturn of = request.agencyReturn();
     Journal journal = Journal.of(view.history());
+    String wordForm = request.takesUpload() ? ReturnUrls.wordForm(view, of) : "";
+    String upload = request.takesUpload() ? ReturnUrls.upload(view, of) : "";
     if (!of.status().isOwed()) {
       return new RequestOptions(
           "",
           "",
+          wordForm,
+          upload,
           of.closure(journal).stream()
               .map(
                   entry ->
@@ -41,6 +47,8 @@ public record RequestOptions(String moreTime, String colleague, List<String> not
     return new RequestOptions(
         of.dueDate().isPresent() ? address + "/more-time" : "",
         address + "/colleague",
+        wordForm,
+        upload,
         ReturnProposal.latest(of, journal).stream()
             .filter(proposal -> proposal.isPending() || proposal.answer().isPresent())
             .map(RequestOptions::notice)

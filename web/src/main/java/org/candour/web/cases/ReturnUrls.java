@@ -25,7 +25,15 @@ public final class ReturnUrls {
     return step(view, of) + Urls.of("return", of.agency());
   }
 
-  /** Returns the URL at which the business unit records a return that came another way. */
+  public static String upload(CaseView view, AgencyReturn of) {
+    return of(view, of) + "/upload";
+  }
+
+  public static String wordForm(CaseView view, AgencyReturn of) {
+    return of(view, of) + "/form";
+  }
+
+  /** Returns the URL at which the business unit records a reply that is not a return. */
   public static String record(CaseView view, AgencyReturn of) {
     return step(view, of) + "/do?agency=" + Urls.encode(of.agency());
   }

@@ -169,6 +169,7 @@ public enum FlashMessage {
   HANDED_BACK("The return has been sent back to its author for changes."),
   RETURN_DUE_DATE("The due date has been changed. The agency will see it on its request."),
   RETURN_CLOSED("The request has been closed. The return is recorded as not received."),
+  RETURN_UPLOADED("The return has been saved with its file."),
   RETURN_RESTRICTED("The restrictions have been saved."),
   NIL_RETURN_RECORDED("The nil return has been recorded."),
   PROPOSAL_SENT("Your request has been passed to the business unit. Its answer will appear here."),

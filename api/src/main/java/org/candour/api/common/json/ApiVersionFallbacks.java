@@ -112,6 +112,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReturnEvent.ReturnProposalAnswered.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  ReturnEvent.ReturnUploaded.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
                   ReturnEvent.ReturnRestricted.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
               Map.entry(

@@ -31,6 +31,8 @@ import org.candour.domain.form.GroupSubfield;
 
 /** Parses the rows of one file into chronology entries. */
 final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
+  static final String CHANGE_ORDER = " Correct them, or change “Dates have the month first”.";
+
   private static final Set<String> YES = Set.of("yes", "y", "true", "1");
   private static final Set<String> NO = Set.of("no", "n", "false", "0");
   private static final Set<String> NOT_KNOWN = Set.of("not known", "unknown", "n/k", "n/a", "?");
@@ -152,7 +154,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     if (chosenOrderSeen) {
       row.guess(column, doubt);
     } else {
-      row.reject(column, doubt + " Correct them, or change “Dates have the month first”.");
+      row.reject(column, doubt + CHANGE_ORDER);
     }
   }
 

@@ -20,10 +20,13 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -31,7 +34,7 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * A return that has been sent, as one user may read it.
  *
- * @param answers the questions that were answered, in the framework's order
+ * @param answers the questions that were answered or should have been, in the framework's order
  */
 public record ReceivedReturn(
     CaseView view, AgencyReturn of, KnownEntry entry, List<Answer> answers, List<FileView> files) {
@@ -44,7 +47,7 @@ public record ReceivedReturn(
   /**
    * A question and its answer.
    *
-   * @param value empty if it is restricted and the user may not read it
+   * @param value empty if it was not answered, or is restricted and the user may not read it
    */
   public record Answer(Field field, Optional<Value> value, boolean restricted) {
     public String label() {
@@ -52,7 +55,10 @@ public record ReceivedReturn(
     }
 
     public String text() {
-      return value.map(field::displayText).orElse("The agency has restricted this answer.");
+      return value
+          .map(field::displayText)
+          .orElse(
+              restricted ? "The agency has restricted this answer." : UploadedReturn.NOT_ANSWERED);
     }
 
     /** Returns the entries of a chronology, earliest first; none for any other answer. */
@@ -112,6 +118,10 @@ public record ReceivedReturn(
   private static List<Answer> answers(CaseView view, AgencyReturn of, KnownEntry entry) {
     RestrictedContent restricted = RestrictedContent.in(view.history());
     boolean partlyHidden = view.redacted().contains(entry.sequence());
+    List<Field> unanswered =
+        partlyHidden || upload(view, entry).isEmpty()
+            ? List.of()
+            : UploadedReturn.unanswered((ProgressEvent.StepDone) entry.event(), of.duty());
     Map<String, Field> fields = new LinkedHashMap<>();
     of.duty()
         .questions()
@@ -125,8 +135,15 @@ public record ReceivedReturn(
                     field,
                     Optional.ofNullable(entry.event().answers().get(field.id())),
                     restricted.covers(entry.sequence(), field.id())))
-        .filter(answer -> answer.value().isPresent() || (answer.restricted() && partlyHidden))
+        .filter(
+            answer ->
+                answer.value().isPresent()
+                    || (answer.restricted() ? partlyHidden : unanswered.contains(answer.field())))
         .toList();
+  }
+
+  private static Optional<ReturnEvent.ReturnUploaded> upload(CaseView view, KnownEntry entry) {
+    return UploadedReturn.of((ProgressEvent.StepDone) entry.event(), Journal.of(view.history()));
   }
 
   public String agencyName() {
@@ -149,6 +166,11 @@ public record ReceivedReturn(
     EntryMetadata metadata = entry.entry().metadata();
     String name = PersonNames.nameOf(view.names(), metadata.by().person());
     String day = LondonTime.format(entry.happened().day());
+    Optional<String> sender =
+        upload(view, entry).flatMap(upload -> upload.text(ReturnEvent.ReturnUploaded.SENDER));
+    if (sender.isPresent()) {
+      return "Sent by " + sender.get() + " on " + day + " and uploaded by " + name + ".";
+    }
     return metadata.basis() == EntryBasis.REPORT
         ? "Received on " + day + " and recorded by " + name + "."
         : "Sent by " + name + " on " + day + ".";

@@ -171,7 +171,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     if (find().filter(recorded -> recorded.status().isAnswered()).isEmpty()) {
       throw RollbackException.refused(
           Reason.integrity("answer", "The policy does not accept this nil return.")
-              .withRemedy("Use “Record their return” to see what it needs."));
+              .withRemedy("Ask for it in writing, then use “Upload their return”."));
     }
   }
 

@@ -197,14 +197,13 @@ record ReturnCommandHandler(
     new ReturnReadCheck(context.request(), opened, at.review())
         .requireUnread(sent.entry(), at.agency());
     new CaseCommandHandler(context)
-        .append(
+        .withdraw(
             opened.row(),
             opened.journal(),
-            List.of(
-                new Corrected(
-                    sent.sequence(),
-                    Corrected.WITHDRAWN,
-                    Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)))));
+            new Corrected(
+                sent.sequence(),
+                Corrected.WITHDRAWN,
+                Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
     restore(new HashMap<>(sent.event().answers()));
   }
 
@@ -212,7 +211,9 @@ record ReturnCommandHandler(
     Map<String, Integer> stored = versions();
     answers.forEach(
         (field, value) -> {
-          if (!stored.containsKey(field) && !(value.open() instanceof Value.Erased)) {
+          if (!stored.containsKey(field)
+              && !(value.open() instanceof Value.Erased)
+              && !(value.open() instanceof Value.Document)) {
             put(field, 1, value.open());
           }
         });

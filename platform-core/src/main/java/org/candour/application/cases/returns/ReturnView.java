@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
@@ -16,6 +17,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.access.ReturnReaders;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Journal;
 
@@ -99,6 +101,60 @@ public record ReturnView(
     return approval
         .filter(request -> request.viewerApproves() && request.handedBack().isEmpty())
         .isPresent();
+  }
+
+  /** Whether it has a Word form, and can come as a file. */
+  public boolean takesUpload() {
+    return inCase
+        .assessment()
+        .review(locator.review())
+        .filter(review -> UploadedReturn.isPossible(review.type(), duty()))
+        .isPresent();
+  }
+
+  /** Whether the viewer is the business unit, acting for the agency. */
+  public boolean isOnBehalf() {
+    return inCase.caller().canManageCases();
+  }
+
+  /** Whether the viewer's upload goes to a manager, instead of being sent. */
+  public boolean uploadNeedsApproval() {
+    return duty().agreedFirst() && !isOnBehalf();
+  }
+
+  ReturnView withoutDraft() {
+    return new ReturnView(
+        inCase,
+        locator,
+        agencyName,
+        status,
+        askedQuestions,
+        text,
+        List.of(),
+        sent,
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
+  }
+
+  /**
+   * Returns the text of each entry that a repeating question answers, such as an audit's questions.
+   */
+  public List<String> entryTitles(PathwayQuestion question) {
+    if (question.each().isEmpty()) {
+      return List.of();
+    }
+    Field fact = question.each().get();
+    if (!(inCase.assessment().facts().of(fact.id()).open() instanceof Value.Rows rows)) {
+      return List.of();
+    }
+    return rows.rows().stream()
+        .map(
+            row ->
+                row.size() == 1
+                    ? row.values().iterator().next().displayText()
+                    : fact.displayText(row))
+        .toList();
   }
 
   /** Whether it has been sent and not yet read. */

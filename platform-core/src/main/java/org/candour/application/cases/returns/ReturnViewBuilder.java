@@ -39,11 +39,22 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   /** Returns the status of the step, if it requires a return from this agency. */
   Optional<StepStatus> stepStatus(ReturnLocator locator) {
-    return represents(locator.agency())
-        ? step(locator.review(), locator.step())
-            .map(step -> step.owedBy(Optional.of(locator.agency())))
-            .filter(step -> step.agencies().contains(locator.agency()))
-        : Optional.empty();
+    return represents(locator.agency()) ? asked(locator) : Optional.empty();
+  }
+
+  private Optional<StepStatus> asked(ReturnLocator locator) {
+    return step(locator.review(), locator.step())
+        .map(step -> step.owedBy(Optional.of(locator.agency())))
+        .filter(step -> step.agencies().contains(locator.agency()));
+  }
+
+  /** Returns a return that the caller may upload. The business unit gets it without the draft. */
+  Optional<ReturnView> forUpload(ReturnLocator locator) {
+    Optional<ReturnView> found =
+        request.caller().canManageCases() && opened.undeclared().isEmpty()
+            ? asked(locator).map(status -> view(locator, status).withoutDraft())
+            : of(locator);
+    return found.filter(ReturnView::takesUpload);
   }
 
   private Optional<StepStatus> step(String review, String step) {

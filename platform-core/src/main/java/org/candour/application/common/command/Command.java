@@ -48,6 +48,7 @@ public sealed interface Command
         ReturnChangeCommand,
         ReturnCommand,
         ReturnRequestCommand,
+        ReturnUploadCommand,
         SamplingCommand,
         ScrutinyAuditCommand,
         WebhookCommand {

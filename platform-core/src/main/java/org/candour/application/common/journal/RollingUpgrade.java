@@ -38,6 +38,7 @@ public final class RollingUpgrade {
           AccessEvent.InviteeJoined.class,
           ProgressEvent.PackSent.class,
           ReturnEvent.ReturnClosed.class,
+          ReturnEvent.ReturnUploaded.class,
           ReturnEvent.MoreTimeAsked.class,
           ReturnEvent.ColleagueProposed.class,
           ReturnEvent.ReturnProposalAnswered.class,

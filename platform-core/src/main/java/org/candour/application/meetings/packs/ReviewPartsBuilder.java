@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
@@ -21,6 +22,9 @@ import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
 /**
@@ -144,6 +148,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     } else {
       source.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
       source.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.text())));
+      passages.addAll(blanksOfUpload(source));
     }
     String variant = withdrawn ? "back" : "";
     List<String> withheld = withheldQuestions(source);
@@ -166,6 +171,23 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
         variant,
         passages);
+  }
+
+  /** Says what an uploaded return left unanswered, or that it is all in its file. */
+  private List<Passage> blanksOfUpload(PaperSource source) {
+    Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
+    if (snapshot.view().redacted().contains(source.sequence())
+        || !(journal.find(source.sequence()).map(KnownEntry::event).orElse(null)
+            instanceof ProgressEvent.StepDone sent)
+        || UploadedReturn.of(sent, journal).isEmpty()) {
+      return List.of();
+    }
+    Step step = snapshot.review().type().step(source.step()).orElseThrow();
+    return UploadedReturn.isFileOnly(sent, step)
+        ? List.of(new Passage.Words("This return was sent as a file."))
+        : UploadedReturn.unanswered(sent, step).stream()
+            .<Passage>map(field -> new Passage.Answer(field.label(), UploadedReturn.NOT_ANSWERED))
+            .toList();
   }
 
   /** Returns the questions of a return that its agency has restricted from this copy. */

@@ -35,8 +35,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Emails about changes to a request for a return: proposals and conflicts of interest to the
- * business unit, its answers to the proposer, and a corrected name or date of birth to the agencies
- * that were asked.
+ * business unit, its answers to the proposer, a receipt for a return that it uploads, and a
+ * corrected name or date of birth to the agencies that were asked.
  */
 public final class ReturnNotifier {
   private static final String KEY_PREFIX = "return-change#";
@@ -105,6 +105,9 @@ public final class ReturnNotifier {
       return Journal.of(update.journal()).find(answered.place()).stream()
           .map(proposal -> proposal.entry().metadata().by().person());
     }
+    if (event instanceof ReturnEvent.ReturnUploaded uploaded && context.caller().inBusinessUnit()) {
+      return peopleOf(List.of(uploaded.agency()), context, update);
+    }
     boolean changesFacts =
         event instanceof CorrectionEvent.Corrected
             || event instanceof ReviewEvent.FactsRecorded
@@ -128,6 +131,11 @@ public final class ReturnNotifier {
     if (asked.isEmpty() || !replacesIdentity(context, update, entry.sequence())) {
       return Stream.empty();
     }
+    return peopleOf(asked, context, update);
+  }
+
+  private static Stream<PersonId> peopleOf(
+      List<String> asked, CommandContext context, UpdatedCase update) {
     Authority authority = authority(context);
     Function<PersonId, AccessDecision> access =
         Engine.accessChecker(
@@ -195,6 +203,12 @@ public final class ReturnNotifier {
           .filter(owed -> owed.status().isOwed())
           .map(owed -> answer(answered, owed, reference, loaded));
     }
+    if (entry.event() instanceof ReturnEvent.ReturnUploaded uploaded) {
+      return AgencyReturn.find(
+              loaded.assessment(), uploaded.review(), uploaded.step(), uploaded.agency())
+          .filter(found -> found.status().isAnswered())
+          .map(found -> receipt(uploaded, reference));
+    }
     if (entry.event() instanceof ReturnEvent) {
       return ReturnProposal.pendingIn(loaded.assessment(), loaded.caseFile().journal()).stream()
           .filter(proposal -> proposal.sequence() == entry.sequence())
@@ -225,6 +239,24 @@ public final class ReturnNotifier {
             MailItem.Link.to(
                 added ? "See who it is about" : "See the corrected details", "cases", reference),
             "If this changes your reply, please tell us straight away."));
+  }
+
+  private static MailItem receipt(ReturnEvent.ReturnUploaded uploaded, String reference) {
+    return MailItem.of(
+        MailKind.YOURS,
+        "We have received your return (" + reference + ")",
+        "Thank you for your agency’s return for case "
+            + reference
+            + ". You do not need to send it again.",
+        MailItem.Link.to(
+            "Check what we have recorded",
+            "cases",
+            reference,
+            "reviews",
+            uploaded.review(),
+            "steps",
+            uploaded.step(),
+            "return"));
   }
 
   private static MailItem proposal(ReturnProposal proposal, String reference) {

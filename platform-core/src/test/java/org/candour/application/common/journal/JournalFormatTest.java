@@ -420,6 +420,7 @@ class JournalFormatTest {
         new BusinessEvent.MeetingSubmitted("m1", new PersonId("sam"), 1, ANSWERS),
         new DisclosureEvent.MatchesConfirmed(List.of(3L), List.of(7), ANSWERS),
         new ReturnEvent.ReturnClosed("review-1", "returns", "police", ANSWERS),
+        new ReturnEvent.ReturnUploaded("review-1", "returns", "police", 4, ANSWERS),
         new ReturnEvent.MoreTimeAsked(
             "review-1", "returns", "police", LocalDate.of(2026, 4, 2), ANSWERS),
         new ReturnEvent.ColleagueProposed("review-1", "returns", "police", ANSWERS),

@@ -16,7 +16,6 @@ import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
@@ -321,7 +320,7 @@ public record ReturnPage(
           .computeIfAbsent(only, none -> new ArrayList<>())
           .add(
               question(question, form.view().isReturn(), shown, errors)
-                  .titled(entryTitles(question, form.view())));
+                  .titled(form.view().entryTitles(question)));
     }
     return byOption.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
@@ -331,26 +330,6 @@ public record ReturnPage(
                     soleOption(group.getKey(), form),
                     heading(group.getKey(), form.options()),
                     group.getValue()))
-        .toList();
-  }
-
-  /**
-   * Returns the text of each entry that a repeating question answers, such as an audit's questions.
-   */
-  private static List<String> entryTitles(PathwayQuestion question, ReturnView view) {
-    if (question.each().isEmpty()) {
-      return List.of();
-    }
-    Field fact = question.each().get();
-    if (!(view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows)) {
-      return List.of();
-    }
-    return rows.rows().stream()
-        .map(
-            row ->
-                row.size() == 1
-                    ? row.values().iterator().next().displayText()
-                    : fact.displayText(row))
         .toList();
   }
 

@@ -29,7 +29,13 @@ public record ReturnRow(
    * @param chase not a URL but the label of the button that chases it
    */
   public record Actions(
-      String read, String chase, String addContact, String record, String change, String reopen) {}
+      String read,
+      String chase,
+      String addContact,
+      String upload,
+      String record,
+      String change,
+      String reopen) {}
 
   public String label() {
     return moreTimeRequested ? "More time requested" : status.label();

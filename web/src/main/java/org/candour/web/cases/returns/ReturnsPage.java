@@ -61,10 +61,12 @@ public record ReturnsPage(
   /**
    * A section with what only the Returns tab shows of it.
    *
+   * @param wordFormUrl empty unless the user can upload an outstanding return
    * @param open the return that is being read, if it is one of these
    */
   public record Group(
       Section section,
+      String wordFormUrl,
       List<ProposalCard> proposals,
       List<Link> conflicts,
       List<ReceivedLine> received,

@@ -26,6 +26,7 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Journal;
@@ -113,6 +114,11 @@ public record ReturnsPageBuilder(
     List<AgencyReturn> managed = inOrder(review, step).filter(this::canChange).toList();
     return new ReturnsPage.Group(
         section(review, step),
+        managed.stream()
+            .filter(ReturnsPageBuilder::takesUpload)
+            .findFirst()
+            .map(owed -> ReturnUrls.wordForm(view, owed))
+            .orElse(""),
         managed.stream()
             .flatMap(this::pending)
             .map(proposal -> ProposalCard.of(view, proposal))
@@ -242,19 +248,26 @@ public record ReturnsPageBuilder(
           "",
           "",
           "",
+          "",
           closure
               .filter(entry -> view.caller().canChangeCases())
               .map(entry -> caseUrl() + "/history/" + entry.sequence() + "/correct?field=withdrawn")
               .orElse(""));
     }
     boolean needsContact = needsContact(people(of));
+    boolean uploads = takesUpload(of);
     return new ReturnRow.Actions(
         "",
         needsContact ? "" : chaseLabel(of),
         needsContact ? address + "/change?do=contact" : "",
-        ReturnUrls.record(view, of),
+        uploads ? ReturnUrls.upload(view, of) : "",
+        uploads ? "" : ReturnUrls.record(view, of),
         address + "/change",
         "");
+  }
+
+  private static boolean takesUpload(AgencyReturn of) {
+    return UploadedReturn.isPossible(of.review().type(), of.duty());
   }
 
   private boolean canChange(AgencyReturn of) {

@@ -28,11 +28,14 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.StepItems;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -81,7 +84,7 @@ public class StepController extends AbstractController {
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("manual") boolean manual) {
     CaseView view = openCase();
-    Optional<String> elsewhere = dedicatedPage(view, manual);
+    Optional<String> elsewhere = dedicatedPage(view, manual).or(() -> uploadPage(view, agency));
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
     }
@@ -122,6 +125,25 @@ public class StepController extends AbstractController {
       }
     }
     return appointsReviewer(view) ? Optional.of(caseUrl(view) + "/reviewer") : Optional.empty();
+  }
+
+  /** The business unit records a return by uploading it, from its agency's row. */
+  private Optional<String> uploadPage(CaseView view, String agency) {
+    return view.assessment()
+        .review(review)
+        .filter(found -> act.equals(DO) && view.caller().canManageCases())
+        .flatMap(
+            found ->
+                found
+                    .type()
+                    .step(step)
+                    .filter(duty -> UploadedReturn.isPossible(found.type(), duty)))
+        .map(
+            duty ->
+                AgencyReturn.find(view.assessment(), review, step, agency)
+                    .filter(of -> of.status().isOwed())
+                    .map(of -> ReturnUrls.upload(view, of))
+                    .orElse(ReturnUrls.tab(view)));
   }
 
   private boolean isScrutinyReport(CaseView view) {

@@ -1,0 +1,18 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+import org.candour.application.cases.returns.WordForm;
+import org.candour.http.DownloadResponses;
+
+/** Downloads a request's blank Word form. It renders no page, so it is not an MVC controller. */
+@Path(AbstractReturnController.PATH + "/form")
+@RequestScoped
+public class WordFormDownload extends AbstractUploadController {
+  @GET
+  public Response download() {
+    return DownloadResponses.word(WordForm.of(open()).paper());
+  }
+}
