@@ -212,6 +212,7 @@ class CaseEntryDescriptionsTest {
       116 Further subject recorded | Sam Reed (father).
       117 Further subject withdrawn | Sam Reed (father).
       118 Meeting pack sent: What happens next
+      119 Return uploaded | Northshire Police: the file in entry 4.
       """;
 
   private static List<JournalEvent> events() {
@@ -384,7 +385,8 @@ class CaseEntryDescriptionsTest {
         new CaseLinkEvent.CaseUnlinked("NO-2026-0002"),
         new FamilyEvent.SubjectRecorded("relative-1", Map.of()),
         new FamilyEvent.SubjectWithdrawn("relative-1"),
-        new ProgressEvent.PackSent("r1", "what-next", "m1"));
+        new ProgressEvent.PackSent("r1", "what-next", "m1"),
+        new ReturnEvent.ReturnUploaded("r1", "returns", "police", 4, Map.of()));
   }
 
   private static Sitting sitting() {

@@ -102,6 +102,39 @@ public final class PathwayFixtures {
             .toList());
   }
 
+  /** A rapid review whose returns need a note and, if asked for, a manager's approval. */
+  public static ReviewType withCompulsoryNote(boolean approval) {
+    ReviewType plain = rapidReview(10);
+    Step returns =
+        returns(
+            10,
+            new PathwayQuestion(
+                NOTE,
+                Optional.of(rule("NS-L-09", "A return has a note.")),
+                Set.of("return"),
+                Optional.empty(),
+                Set.of()),
+            may(RuleFixtures.personal("intelligence", "Intelligence", FieldKind.NARRATIVE)));
+    Step chosen = approval ? DutyBuilder.withManagerApproval(returns) : returns;
+    return with(
+        plain,
+        plain.steps().stream()
+            .map(step -> step.id().equals(returns.id()) ? chosen : step)
+            .toList());
+  }
+
+  /** A rapid review whose returns are management reviews. */
+  public static ReviewType withDocumentReturns() {
+    ReviewType plain = rapidReview(10);
+    Step returns =
+        returns(10, may(RuleFixtures.personal("imr", "Management review", FieldKind.DOCUMENT)));
+    return with(
+        plain,
+        plain.steps().stream()
+            .map(step -> step.id().equals(returns.id()) ? returns : step)
+            .toList());
+  }
+
   /** Copies the review type with different steps. */
   static ReviewType with(ReviewType type, List<Step> steps) {
     return ReviewTypeFixture.of(

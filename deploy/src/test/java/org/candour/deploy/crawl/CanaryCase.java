@@ -250,12 +250,16 @@ final class CanaryCase {
 
   /** Uploads a PDF whose name and text have different audiences. */
   JsonNode attach(Role role, String url, String query, Canary name, Canary content) {
-    String path =
-        url
-            + (url.contains("/business/") ? "/papers?" : "/files?")
-            + query
-            + "&name="
-            + CrawlEndpoint.encoded(text(name) + ".pdf");
+    return upload(
+        role,
+        url + (url.contains("/business/") ? "/papers?" : "/files?") + query + "&",
+        name,
+        content);
+  }
+
+  /** Posts such a PDF to a URL that ends where its name can be added to the query. */
+  JsonNode upload(Role role, String url, Canary name, Canary content) {
+    String path = url + "name=" + CrawlEndpoint.encoded(text(name) + ".pdf");
     String pdf = OnePagePdf.saying(disclosures.wordInFile(content) + searchWords(content));
     return json(
         role, new CrawlRequest("upload", "POST", path, "application/octet-stream", pdf, Map.of()));

@@ -119,17 +119,7 @@ final class CanarySteps {
         "{'do': 'ask-agencies', 'review': 'review-1', 'step': '%s', 'agencies': ['%s']}",
         step,
         otherAgency);
-    attach(UNIT, step + "&agency=" + otherAgency, Canary.OTHER_RETURN_FILE);
-    complete(
-        step,
-        "'basis': 'report', 'happened': '"
-            + TestClock.now()
-            + "', 'agency': '"
-            + otherAgency
-            + "', 'answer': '"
-            + option
-            + "', 'answers': "
-            + otherAnswers);
+    uploadReturn(otherAgency, option, otherAnswers);
     attach(RESPONDENT, step + "&agency=" + agencyOf(RESPONDENT), Canary.RETURN_FILE);
     onReturn(RESPONDENT, "{'do': 'send-return', 'answer': '%s', 'answers': %s}", option, answers);
     String place = subject.entryWith(Canary.RETURN).path("place").asText();
@@ -149,6 +139,30 @@ final class CanarySteps {
             + " 'contact': {'name': 'Sam Reed', 'address': 'sam.reed@example.org'}}");
     subject.remember(
         "proposal entry", subject.entryWith(Canary.RETURN_PROPOSAL).path("place").asText());
+  }
+
+  /** The business unit uploads one file and abandons it, then saves another as the return. */
+  private void uploadReturn(String agency, String option, String answers) {
+    String url =
+        subject.caseUrl()
+            + "/reviews/review-1/steps/"
+            + subject.id("return step")
+            + "/returns/"
+            + agency
+            + "/upload";
+    subject.upload(UNIT, url + "?", Canary.UNSAVED_UPLOAD, Canary.UNSAVED_UPLOAD);
+
+    JsonNode held =
+        subject.upload(UNIT, url + "?", Canary.OTHER_RETURN_FILE, Canary.OTHER_RETURN_FILE);
+    subject.post(
+        UNIT,
+        url + "/save",
+        "{'upload': '%s', 'sender': '$RETURN_SENDER', 'answer': '%s', 'answers': %s}",
+        held.path("upload").asText(),
+        option,
+        answers);
+    subject.remember(
+        "case file", subject.get(UNIT, subject.caseUrl() + "/files").at("/files/0/file").asText());
   }
 
   /** An erasure also removes private notes and packs, so it comes before them. */

@@ -494,6 +494,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       all.put(where + ":agencies", story.respondent());
     }
     all.put("words", "A few words.");
+    all.put("upload", "expired");
     all.put("one", "");
     all.put("chase", review.path("agency").asText());
     all.putIfAbsent("nil", "");

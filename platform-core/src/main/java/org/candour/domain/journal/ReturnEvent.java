@@ -95,6 +95,14 @@ public sealed interface ReturnEvent extends StepEvent {
     public ReturnUploaded {
       answers = Map.copyOf(answers);
     }
+
+    /** Whether an event sends the same agency's return in the same step. */
+    public boolean isSentBy(JournalEvent event) {
+      return event instanceof ProgressEvent.StepDone sent
+          && sent.review().equals(review)
+          && sent.step().equals(step)
+          && sent.agency().equals(Optional.of(agency));
+    }
   }
 
   /** Returns the text of one of its answers; empty if there is none or it was erased. */

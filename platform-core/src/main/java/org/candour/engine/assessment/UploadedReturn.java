@@ -10,7 +10,6 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
-import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -45,10 +44,7 @@ public final class UploadedReturn {
       ProgressEvent.StepDone sent, Journal journal) {
     return journal
         .active(ReturnEvent.ReturnUploaded.class)
-        .filter(
-            upload ->
-                ReviewStepKey.from(upload).equals(ReviewStepKey.from(sent))
-                    && sent.agency().equals(Optional.of(upload.agency())))
+        .filter(upload -> upload.isSentBy(sent))
         .filter(upload -> journal.find(upload.file()).filter(KnownEntry::isActive).isPresent())
         .reduce((earlier, later) -> later);
   }

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.cases.returns.WordForm;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
@@ -84,5 +88,20 @@ class SiblingPagesTest {
         .containsSubsequence(
             "Evie Hartwell", "born 10 March 2023", "Oscar Hartwell", "born 3 September 2018")
         .doesNotContain("Death", "Serious harm", "Refuge Row");
+  }
+
+  @Test
+  void have_a_word_form_that_asks_about_both_and_names_neither() {
+    PersonId contact =
+        kent.advance()
+            .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("education")))
+            .contactFor("education");
+    kent.declare(contact);
+    ReturnView request =
+        LimitedCasePageTest.request(kent.seenBy(contact), "education").orElseThrow();
+
+    assertThat(WordForm.of(request).paper().toString())
+        .contains("more than one person")
+        .doesNotContain("Evie", "Oscar");
   }
 }

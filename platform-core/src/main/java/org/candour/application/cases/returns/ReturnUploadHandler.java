@@ -177,9 +177,9 @@ record ReturnUploadHandler(
   private void passToManager(ProgressEvent.StepDone sent) {
     ReturnLocator at = view.locator();
     Map<String, Value> draft = new HashMap<>(sent.answers());
+    // Every answer gets a new version, so that a manager cannot approve an unseen file.
     view.askedQuestions().stream()
         .map(question -> question.field().id())
-        .filter(view.answers()::containsKey)
         .forEach(id -> draft.putIfAbsent(id, new Value.Text("")));
     sent.answer().ifPresent(id -> draft.put(ReturnView.CHOSEN, new Value.Choice(id)));
     new ReturnCommandHandler(context, open(), at)

@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PersonId;
@@ -20,6 +21,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * A return as shown to people at its agency.
@@ -120,6 +122,15 @@ public record ReturnView(
   /** Whether the viewer's upload goes to a manager, instead of being sent. */
   public boolean uploadNeedsApproval() {
     return duty().agreedFirst() && !isOnBehalf();
+  }
+
+  /** Returns the sequence number of the entry that last uploaded it. */
+  public Optional<Long> lastUpload() {
+    return agencyReturn()
+        .entries(Journal.of(inCase.history()))
+        .filter(known -> known.event() instanceof ReturnEvent.ReturnUploaded)
+        .map(KnownEntry::sequence)
+        .reduce(Math::max);
   }
 
   ReturnView withoutDraft() {

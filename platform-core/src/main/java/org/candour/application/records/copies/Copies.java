@@ -1,6 +1,7 @@
 package org.candour.application.records.copies;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.meetings.BodyFile;
@@ -68,11 +70,14 @@ public final class Copies {
             .collect(Collectors.toSet());
     words = new ErasedWords(request.data(), row, journal, chosen);
     JournalCopies own = new JournalCopies(journal, row.reference(), chosen, this::inOwnRecord);
+    List<JournalEvent> originals = originalsOf(chosen, journal);
     // A file without searchable text, such as a scan, may hold anything.
     own.listFiles(
         file ->
-            words.hasDetails()
-                && (contentOf(file).isBlank() || words.isInOwnText(file, nameAndContent(file))));
+            originals.contains(file)
+                || (words.hasDetails()
+                    && (contentOf(file).isBlank()
+                        || words.isInOwnText(file, nameAndContent(file)))));
     add(row.id(), own);
     lostTexts = own.lostTexts();
     List<CaseRow> others =
@@ -258,6 +263,24 @@ public final class Copies {
 
   private static boolean hasSeveralSubjects(JournalEvent event) {
     return event instanceof MinutesEvent || event instanceof ReportEvent.ReportFiguresFrozen;
+  }
+
+  /** Returns the files, withdrawn or not, from which any of these answers may have been read. */
+  private static List<JournalEvent> originalsOf(Set<Erasure> answers, List<JournalEntry> journal) {
+    Set<Long> places = answers.stream().map(Erasure::place).collect(Collectors.toSet());
+    Set<Long> files = new HashSet<>();
+    for (JournalEntry entry : journal) {
+      if (entry.event() instanceof ReturnEvent.ReturnUploaded upload
+          && journal.stream()
+              .anyMatch(
+                  other -> places.contains(other.sequence()) && upload.isSentBy(other.event()))) {
+        files.add(upload.file());
+      }
+    }
+    return journal.stream()
+        .filter(entry -> files.contains(entry.sequence()))
+        .map(JournalEntry::event)
+        .toList();
   }
 
   private String contentOf(JournalEvent file) {

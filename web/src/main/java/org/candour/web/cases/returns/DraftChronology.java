@@ -29,7 +29,14 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
         .map(question -> new DraftChronology(view, question));
   }
 
+  /**
+   * Also names the latest uploaded file, which like the chronology is not among a form's fields.
+   */
   static String seenVersion(ReturnView view) {
+    return chronologyVersion(view) + view.lastUpload().map(entry -> "/" + entry).orElse("");
+  }
+
+  private static String chronologyVersion(ReturnView view) {
     return of(view)
         .map(
             draftChronology ->

@@ -3,6 +3,7 @@ package org.candour.web.cases.returns;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +13,7 @@ import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnUpload;
 import org.candour.application.cases.returns.ReturnView;
-import org.candour.application.cases.returns.WrittenAnswer;
+import org.candour.application.cases.returns.WordForm;
 import org.candour.application.cases.returns.WrittenChronology;
 import org.candour.application.common.command.ReturnUploadCommand;
 import org.candour.application.people.organisations.OrganisationContact;
@@ -21,6 +22,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
@@ -157,6 +159,31 @@ record UploadCheckForm(ReturnUpload upload, Respondents respondents, boolean sen
   }
 
   private List<Field> fields() {
-    return upload.reading().answers().stream().map(WrittenAnswer::field).toList();
+    return WordForm.of(upload.view()).fields();
+  }
+
+  /**
+   * Returns the questions to show: those with an answer, and those of the selected type of return.
+   * A file that was not read needs only the conditions of that type.
+   */
+  List<Field> shownFields(FormData data) {
+    ReturnView view = upload.view();
+    String option = data.text(ReturnForm.OPTION);
+    Set<String> shown = new HashSet<>(answers(data).values().keySet());
+    upload.reading().answers().stream()
+        .filter(answer -> !answer.text().isEmpty())
+        .forEach(answer -> shown.add(answer.field().id()));
+    view.questions().stream()
+        .filter(
+            question ->
+                option.isEmpty()
+                    || question.onlyFor().isEmpty()
+                    || question.onlyFor().contains(option))
+        .filter(
+            question ->
+                !upload.reading().isFileOnly()
+                    || !UploadedReturn.mayLeaveBlank(question, view.duty()))
+        .forEach(question -> shown.add(question.field().id()));
+    return fields().stream().filter(field -> shown.contains(field.id())).toList();
   }
 }

@@ -18,9 +18,9 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Plural;
+import org.candour.engine.assessment.UploadedReturn;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormAnswers;
-import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.ParsedField;
 import org.candour.web.common.form.Question;
@@ -88,6 +88,7 @@ public record UploadCheckPage(
     UploadPage frame = UploadPage.of(view);
     List<WrittenChronology.Event> events = check.events(form.data());
     List<Field> columns = columns(reading, events);
+    List<Field> fields = check.shownFields(form.data());
     Set<String> selected = Set.copyOf(form.data().all(UploadCheckForm.ADD));
     return new UploadCheckPage(
         frame,
@@ -95,13 +96,13 @@ public record UploadCheckPage(
         Link.to(
             upload.file().name(),
             upload.file().opens() ? frame.action() + "/file?upload=" + upload.file().token() : ""),
-        read(reading, events),
+        read(reading, fields, events),
         toCorrect(events),
         upload.warnings(),
-        answers(upload, form),
+        answers(upload, fields, form),
         columns.stream().map(Field::label).toList(),
         events.stream()
-            .map(event -> row(event, columns, form.data(), selected.contains(event.id())))
+            .map(event -> row(event, columns, form, selected.contains(event.id())))
             .toList(),
         reading.unplaced(),
         view.agencyReturn().restrictableQuestions().stream()
@@ -118,13 +119,14 @@ public record UploadCheckPage(
         button(view));
   }
 
-  private static String read(FormReading reading, List<WrittenChronology.Event> events) {
+  private static String read(
+      FormReading reading, List<Field> fields, List<WrittenChronology.Event> events) {
     List<String> parts = new ArrayList<>();
     if (!reading.answers().isEmpty()) {
       parts.add(
           reading.answers().stream().filter(answer -> answer.value().isPresent()).count()
               + " of "
-              + Plural.count(reading.answers().size(), "answer"));
+              + Plural.count(fields.size(), "answer"));
     }
     reading
         .chronology()
@@ -149,7 +151,7 @@ public record UploadCheckPage(
         .toList();
   }
 
-  private static List<AnswerRow> answers(ReturnUpload upload, FormView form) {
+  private static List<AnswerRow> answers(ReturnUpload upload, List<Field> fields, FormView form) {
     List<AnswerRow> rows = new ArrayList<>();
     WordForm.of(upload.view())
         .response()
@@ -167,23 +169,46 @@ public record UploadCheckPage(
                         field,
                         upload.reading().response(),
                         form)));
-    for (WrittenAnswer written : upload.reading().answers()) {
-      Field field = written.field();
+    for (Field field : fields) {
+      Optional<WrittenAnswer> written =
+          upload.reading().answers().stream()
+              .filter(answer -> answer.field().equals(field))
+              .findFirst();
       boolean unknowable = field.kind() != FieldKind.TEXT && field.kind() != FieldKind.NARRATIVE;
       rows.add(
           answer(
               Question.of(
                   FormAnswers.ANSWER + field.id(),
-                  field,
+                  clearable(field),
                   Optional.empty(),
                   unknowable,
                   form.data(),
                   form.errors()),
               field,
-              Optional.of(written),
+              written,
               form));
     }
     return rows;
+  }
+
+  /** A radio button cannot be unselected, so one more stands for no answer. */
+  private static Field clearable(Field field) {
+    if (field.kind() != FieldKind.YES_NO && field.kind() != FieldKind.CHOICE) {
+      return field;
+    }
+    List<Option> options = new ArrayList<>(field.options());
+    options.add(new Option("", UploadedReturn.NOT_ANSWERED));
+    return new Field(
+        field.id(),
+        field.label(),
+        field.hint(),
+        field.kind(),
+        options,
+        field.personal(),
+        field.none(),
+        false,
+        List.of(),
+        false);
   }
 
   private static AnswerRow answer(
@@ -225,16 +250,19 @@ public record UploadCheckPage(
   }
 
   private static EventRow row(
-      WrittenChronology.Event event, List<Field> columns, FormData data, boolean selected) {
+      WrittenChronology.Event event, List<Field> columns, FormView form, boolean selected) {
     List<EventCell> cells = new ArrayList<>();
     for (Field column : columns) {
       String control = UploadCheckForm.EVENT + event.key(column.id());
       cells.add(
-          event.doubtful().contains(column.id()) || data.fields().containsKey(control)
+          event.doubtful().contains(column.id()) || form.data().fields().containsKey(control)
               ? new EventCell(column, event.cells().getOrDefault(column.id(), ""), control)
               : new EventCell(column, text(event, column), ""));
     }
     String note = event.needsCorrecting() ? UploadCheckForm.advice(event) : event.message();
+    if (form.error(UploadCheckForm.firstControl(event)).equals(note)) {
+      note = "";
+    }
     return new EventRow(
         event.id(),
         cells,
