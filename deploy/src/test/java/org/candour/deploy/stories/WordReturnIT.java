@@ -41,16 +41,17 @@ class WordReturnIT extends AbstractUserStory {
                 .text())
         .doesNotContain("Larch", "Three calls");
 
-    StoryUser priya = signsIn("Priya Nair");
-    priya.takesUpWhatIsDue(StorySetup.reference(aCase));
-    priya.follows("upload your return");
-    priya.uploads(
+    StoryUser tom = signsIn("Tom Ferris");
+    tom.page().navigate(aCase + "/reviews/review-1/steps/agency-information/return");
+    tom.presses("Withdraw return");
+    tom.follows("upload your return");
+    tom.uploads(
         "file",
         new FilePayload("Letter.txt", "text/plain", "Seen once.".getBytes(StandardCharsets.UTF_8)));
-    priya.presses("Continue");
-    priya.reads("It will go in the pack as it is");
-    priya.presses("Send return");
-    priya.reads("return has been sent", "Letter.txt");
+    tom.presses("Continue");
+    tom.reads("It will go in the pack as it is");
+    tom.presses("Send return");
+    tom.reads("return has been sent", "Letter.txt");
   }
 
   private static FilePayload filled(byte[] blank) throws IOException {
