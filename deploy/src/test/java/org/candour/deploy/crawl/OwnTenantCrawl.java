@@ -278,6 +278,9 @@ final class OwnTenantCrawl {
     if (route.equals("/p/{partnership}/history")) {
       return redirected("/history/removal$", "/history");
     }
+    if (route.endsWith("/{agency}/upload/check")) {
+      return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/upload/check");
+    }
     if (route.endsWith("/proposals/{place}")) {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/proposals/1");
     }

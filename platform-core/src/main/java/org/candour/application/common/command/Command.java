@@ -49,6 +49,7 @@ public sealed interface Command
         ReturnChangeCommand,
         ReturnCommand,
         ReturnRequestCommand,
+        ReturnUploadCommand,
         SamplingCommand,
         ScrutinyAuditCommand,
         WebhookCommand {
