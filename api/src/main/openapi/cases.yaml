@@ -170,6 +170,152 @@ paths:
             "*/*":
               schema: { type: string, format: binary }
         "429": { $ref: "#/components/responses/TooOften" }
+  /public/{partnership}/referral-form:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPublicReferralForm
+      tags: [cases]
+      summary: Get the referral forms that need no account
+      description: >
+        Not found while the public form is off.
+      security: []
+      responses:
+        "200":
+          description: The forms.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReferralForms" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+    post:
+      operationId: sendPublicReferral
+      tags: [cases]
+      summary: Make a referral without an account
+      description: >
+        The referrer's name, email and telephone are required. The same answers and files sent again get the first receipt.
+        Maximum body size: 2 MB.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicReferralEntry" }
+            example: { type: rapid-review, referrer: { name: Jo Penn, organisation: Larch House, email: jo@example.org, telephone: 01632 960 555 } }
+      responses:
+        "200":
+          description: The receipt.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicReferralReceipt" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/public-referrals:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listPublicReferrals
+      tags: [cases]
+      summary: List the referrals sent through the public form
+      description: >
+        For the business unit and the scrutineer.
+      parameters:
+        - name: show
+          in: query
+          description: "`due` and `held` list declined referrals that are due for disposal or under a legal hold."
+          schema: { type: string, enum: [waiting, accepted, declined, due, held], default: waiting }
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: One page of referrals.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicReferrals" }
+        "400": { $ref: "#/components/responses/BadInput" }
+    post:
+      operationId: turnPublicReferralForm
+      tags: [cases]
+      summary: Turn the public referral form on or off
+      description: >
+        Business unit only. A sandbox cannot turn it on.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicPageEntry" }
+            example: { turn: "on" }
+      responses:
+        "200":
+          description: The setting and the waiting referrals.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicReferrals" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/public-referrals/{referral}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: referral, in: path, required: true, description: The reference on the referrer's receipt., schema: { type: string } }
+    get:
+      operationId: getPublicReferral
+      tags: [cases]
+      summary: Get a public referral
+      description: >
+        Recorded in the access log. The scrutineer gets the answers of a declined referral only. An accepted referral's are in its case.
+      responses:
+        "200":
+          description: The referral.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicReferral" }
+    post:
+      operationId: handlePublicReferral
+      tags: [cases]
+      summary: Accept, decline, hold or erase a public referral
+      description: >
+        Business unit only. A new case is dated when the referral was received. Only a declined referral can be held or erased.
+        Maximum body size: 128 KB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicReferralAction" }
+            example: { do: decline, reason: The adult lives in another area. }
+      responses:
+        "200":
+          description: The referral.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicReferral" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/public-referrals/{referral}/files/{file}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: referral, in: path, required: true, description: The reference on the referrer's receipt., schema: { type: string } }
+      - { name: file, in: path, required: true, description: The id of the file., schema: { type: string } }
+    get:
+      operationId: getFileOfPublicReferral
+      tags: [cases]
+      summary: Download a file of a public referral
+      description: >
+        A file that has not passed the virus scan is not found.
+      responses:
+        "200":
+          description: The file, as a download with its own media type.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
   /partnerships/{partnership}/referral-forms:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1521,13 +1667,72 @@ components:
         basis: { $ref: "#/components/schemas/Basis" }
         happened: { $ref: "#/components/schemas/GivenWhen" }
         why: { type: string, maxLength: 20000 }
+    Referrer:
+      type: object
+      description: The person who is referring. These become the answers `referred-by-name` and so on.
+      additionalProperties: false
+      properties:
+        name: { type: string, maxLength: 200 }
+        organisation: { type: string, maxLength: 200 }
+        email: { type: string, maxLength: 200 }
+        telephone: { type: string, maxLength: 200 }
+    PublicReferralEntry:
+      type: object
+      required: [type, referrer]
+      additionalProperties: false
+      properties:
+        type: { type: string, maxLength: 200 }
+        agency: { type: string, maxLength: 200, description: "Leave it out and give `referrer.organisation` if it is not listed." }
+        referrer: { $ref: "#/components/schemas/Referrer" }
+        facts: { $ref: "#/components/schemas/AnswerMap" }
+        subject: { $ref: "#/components/schemas/FamilyDetails" }
+        relatives:
+          type: array
+          maxItems: 60
+          items: { $ref: "#/components/schemas/ReferredRelative" }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        files:
+          type: array
+          maxItems: 5
+          items:
+            type: object
+            required: [name, content]
+            additionalProperties: false
+            properties:
+              name: { type: string, maxLength: 200 }
+              content: { type: string, format: byte, maxLength: 2097152 }
+    PublicReferralAction:
+      type: object
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [accept, add-to-case, decline, place-hold, lift-hold, erase] }
+        agency: { type: string, maxLength: 200, description: "For `accept`: replaces the agency that the referrer gave." }
+        unlisted: { type: boolean, description: "For `accept`: records the referrer under no agency." }
+        why: { type: string, maxLength: 20000, description: "For `accept`: the reason for departing from a rule." }
+        case: { type: string, maxLength: 200, description: "For `add-to-case`: the case reference." }
+        reason: { type: string, maxLength: 20000, description: "Required to decline, to erase, and to place or lift a hold." }
+        confirm: { type: string, enum: [cannot be undone], description: "Required for `erase`." }
+    PublicReferralReceipt:
+      x-record: org.candour.api.cases.referral.PublicReferralFormResource$ReceiptResponse
+    PublicReferral:
+      x-record: org.candour.api.cases.referral.PublicReferralResponse
+    PublicReferrals:
+      x-record: org.candour.api.cases.referral.PublicReferralResponse$Listed
+    PublicReferralSummary:
+      x-record: org.candour.api.cases.referral.PublicReferralResponse$Summary
+    PublicReferralAnswer:
+      x-record: org.candour.api.cases.referral.PublicReferralResponse$SentAnswer
+    PublicReferralFile:
+      x-record: org.candour.api.cases.referral.PublicReferralResponse$SentFile
     Referral:
       type: object
       required: [type, agency]
       additionalProperties: false
       properties:
         type: { type: string, maxLength: 200, description: The id of a review type in the framework. }
-        agency: { type: string, maxLength: 200, description: The id of the referring agency. }
+        agency: { type: string, maxLength: 200, description: "The id of the referring agency. For one that is not listed, the business unit sends an empty string and `referrer.organisation`." }
+        referrer: { $ref: "#/components/schemas/Referrer" }
         facts: { $ref: "#/components/schemas/AnswerMap" }
         subject: { $ref: "#/components/schemas/FamilyDetails" }
         relatives:
@@ -1636,7 +1841,8 @@ components:
           properties:
             do: { type: string, enum: [open-review] }
             type: { type: string, maxLength: 200 }
-            agency: { type: string, maxLength: 200 }
+            agency: { type: string, maxLength: 200, description: "The id of the referring agency. For one that is not listed, the business unit sends an empty string and `referrer.organisation`." }
+            referrer: { $ref: "#/components/schemas/Referrer" }
             facts: { $ref: "#/components/schemas/AnswerMap" }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     RecordFacts:

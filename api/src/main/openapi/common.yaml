@@ -753,6 +753,8 @@ components:
             - history-imported
             - history-removed
             - how-to-reach
+            - referral-form-switched
+            - public-referral-handled
             - appointed
             - appointment-ended
             - sample-drawn

@@ -23,6 +23,7 @@ import org.candour.application.cases.matters.MatterService;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.cases.overview.CaseOverviewService;
+import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
@@ -297,6 +298,11 @@ public class Casework {
   @Produces
   public CommissionService commissions() {
     return new CommissionService(runner, queries);
+  }
+
+  @Produces
+  public ReferralInboxService referralInbox() {
+    return new ReferralInboxService(runner, queries, cases());
   }
 
   @Produces

@@ -48,7 +48,8 @@ public final class MultipartReader {
     this(in, boundary, MOST);
   }
 
-  MultipartReader(InputStream in, String boundary, long maximum) throws IOException {
+  /** Creates a reader for a body of at most this many bytes. */
+  public MultipartReader(InputStream in, String boundary, long maximum) throws IOException {
     if (boundary.isEmpty() || boundary.length() > MAX_BOUNDARY_LENGTH) {
       throw new IOException("Multipart request has no boundary");
     }

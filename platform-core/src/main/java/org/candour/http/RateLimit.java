@@ -28,17 +28,25 @@ public enum RateLimit {
    */
   COMPARISON(60, 30),
 
+  /**
+   * A referral from the public form. Only the IP address is counted: 20 at once, then 10 an hour.
+   */
+  PUBLIC_REFERRAL(2, Duration.ofHours(1)),
   /** A referral, which creates a case that cannot be deleted. */
   REFERRAL(120, 60);
 
   static final int OFFICE = 10;
 
   private final int burst;
-  private final int perMinute;
+  private final Duration refillInterval;
 
   RateLimit(int burst, int perMinute) {
+    this(burst, Duration.ofMinutes(1).dividedBy(perMinute));
+  }
+
+  RateLimit(int burst, Duration refillInterval) {
     this.burst = burst;
-    this.perMinute = perMinute;
+    this.refillInterval = refillInterval;
   }
 
   /** Returns the burst size for one user. */
@@ -53,6 +61,6 @@ public enum RateLimit {
 
   /** Returns the time it takes to refill one token. */
   Duration refillInterval() {
-    return Duration.ofMinutes(1).dividedBy(perMinute);
+    return refillInterval;
   }
 }

@@ -93,6 +93,8 @@ final class TableGrants {
     rights.put("public_release", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("release_file", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("public_page", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("public_referral", NO_DELETE);
+    rights.put("referral_file", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("finding", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("learning_request", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("survey_answer", Set.of("SELECT", "INSERT", "DELETE"));

@@ -66,6 +66,10 @@ class ErasedCopiesTest {
           Map.entry("public_release.reviewer", "published text; withdrawing empties it"),
           Map.entry("public_release.edition_note", "published text; withdrawing empties it"),
           Map.entry("public_release.address", "published text; withdrawing empties it"),
+          Map.entry(
+              "public_referral.email",
+              "cleared when the referral is erased, or anything in its case"),
+          Map.entry("referral_file.name", "deleted when the referral is accepted or erased"),
           Map.entry("release_file.label", "text from the framework"),
           Map.entry("open_task.name", "text from the framework"),
           Map.entry("open_task.owner_name", "text from the framework"),

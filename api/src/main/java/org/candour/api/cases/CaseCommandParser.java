@@ -2,6 +2,7 @@ package org.candour.api.cases;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,12 +20,14 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 
@@ -107,11 +110,12 @@ public final class CaseCommandParser {
 
   /** Parses the referral that opens a case. */
   public static ReferralCommand.Refer referral(JsonRequest json, Framework framework) {
+    Map<String, Value> referrer = referrer(json);
     return new ReferralCommand.Refer(
         json.text("type"),
-        json.text("agency"),
+        referringAgency(json, referrer),
         FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
-        answers(json, framework),
+        referralAnswers(json, framework, referrer),
         FamilyCommandParser.referred(json, framework));
   }
 
@@ -121,11 +125,47 @@ public final class CaseCommandParser {
   }
 
   private static CaseCommand openReview(JsonRequest json, Framework framework) {
+    Map<String, Value> referrer = referrer(json);
     return new ReviewCommand.OpenReview(
         json.text("type"),
-        json.text("agency"),
+        referringAgency(json, referrer),
         FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
-        answers(json, framework));
+        referralAnswers(json, framework, referrer));
+  }
+
+  private static Map<String, Value> referrer(JsonRequest json) {
+    return json.optionalObject("referrer", CaseCommandParser::referrerDetails).orElse(Map.of());
+  }
+
+  private static Map<String, Value> referrerDetails(JsonRequest json) {
+    Map<String, Value> details = new TreeMap<>();
+    Map.of(
+            "name",
+            Referrer.NAME,
+            "organisation",
+            Referrer.ORGANISATION,
+            "email",
+            Referrer.EMAIL,
+            "telephone",
+            Referrer.TELEPHONE)
+        .forEach(
+            (name, id) ->
+                json.optionalText(name).ifPresent(text -> details.put(id, new Value.Text(text))));
+    return details;
+  }
+
+  /** The agency is empty or left out for an organisation that is not listed. */
+  private static String referringAgency(JsonRequest json, Map<String, Value> referrer) {
+    return referrer.containsKey(Referrer.ORGANISATION)
+        ? json.optionalText("agency").orElse(Appointment.NO_AGENCY)
+        : json.text("agency");
+  }
+
+  private static Map<String, Value> referralAnswers(
+      JsonRequest json, Framework framework, Map<String, Value> referrer) {
+    Map<String, Value> answers = new LinkedHashMap<>(answers(json, framework));
+    answers.putAll(referrer);
+    return answers;
   }
 
   private static CaseCommand recordFacts(JsonRequest json, Framework framework) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.RuleResponse;
 import org.candour.api.common.view.FindingResponse;
+import org.candour.application.cases.referral.OpenReferralForm;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -71,6 +72,17 @@ public record ReferralFormsResponse(
             .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
             .toList(),
         framework.caseTypes().stream().map(type -> form(type, framework)).toList());
+  }
+
+  /** Describes the public form, which lists only the policy's own agencies. */
+  public static ReferralFormsResponse of(OpenReferralForm open) {
+    Framework framework = open.framework();
+    return new ReferralFormsResponse(
+        framework.version(),
+        framework.policyAgencies().stream()
+            .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
+            .toList(),
+        open.types().stream().map(type -> form(type, framework)).toList());
   }
 
   private static FormResponse form(ReviewType type, Framework framework) {

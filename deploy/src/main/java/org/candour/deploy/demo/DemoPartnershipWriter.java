@@ -7,7 +7,9 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
@@ -82,6 +84,11 @@ public class DemoPartnershipWriter {
       new DemoHistory(provisioner, casework, seeder).seed(partnership);
       if (bundled) {
         stoppedEarly.addAll(seeder.addLearning(partnership));
+        new DemoPublicReferrals(
+                casework.referralInbox(),
+                new PublicReferralService(nested, cache, clock, files),
+                clock)
+            .seed(new TenantUser(partnership, seeder.manager(partnership).person()));
       }
       new DemoReports(casework.matters(), casework.periodReports(), clock, attachments)
           .seed(partnership);

@@ -134,7 +134,7 @@ public class DemoSeeder {
             true));
   }
 
-  private InitialAppointment manager(PartnershipId partnership) {
+  InitialAppointment manager(PartnershipId partnership) {
     Set<String> running = provisioner.framework(partnership).businessUnitPosts();
     return holders(partnership).stream()
         .filter(holder -> holder.holding().filter(running::contains).isPresent())

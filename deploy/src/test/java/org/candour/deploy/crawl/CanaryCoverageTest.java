@@ -37,6 +37,8 @@ class CanaryCoverageTest {
           "standing",
           "subject",
           "caseId",
+          "caseReference",
+          "referral",
           "cases",
           "change",
           "concept",
@@ -84,6 +86,9 @@ class CanaryCoverageTest {
       Map.<Canary, String>ofEntries(
           Map.entry(Canary.SUBJECT_NAME, "FactsRecorded"),
           Map.entry(Canary.NARRATIVE, "Refer ReviewOpened"),
+          Map.entry(Canary.DECLINE_REASON, "DeclineReferral"),
+          Map.entry(
+              Canary.REFERRAL_ERASURE_REASON, "EraseReferral HoldReferral PublicReferralHandled"),
           Map.entry(Canary.RELATIVE_NAME, "AddRelative RelativeAdded"),
           Map.entry(Canary.FURTHER_SUBJECT, "RecordSubject SubjectRecorded"),
           Map.entry(Canary.RELATIVE_NOTE, "ChangeFamilyMember FamilyMemberChanged"),

@@ -11,7 +11,7 @@ final class CanaryRoutes {
   /** Routes about the policy or the service. They take no case, so one scenario reads them. */
   private static final Pattern CASE_INDEPENDENT =
       Pattern.compile(
-          "(?!.*\\{partnership}).*|/public/.*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
+          "(?!.*\\{partnership}).*|(/api)?/public/.*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
               + "|sandbox|calendar|closure-days|callbacks|refer|referral-forms|document-templates|duties)\\b.*");
 
   /** The routes that together return everything that is stored, in each of its forms. */
@@ -58,6 +58,7 @@ final class CanaryRoutes {
           "listPapersOfItem",
           "getPaperOfItem",
           "listStoredDataOfCase",
+          "getPublicReferral",
           "getPastReview",
           "GET /p/{partnership}/bodies/{body}",
           "GET /p/{partnership}/reports/{register}/{period}",
@@ -142,6 +143,9 @@ final class CanaryRoutes {
     if (path.contains("/scrutiny/audits/") && (name.equals("reference") || name.equals("place"))) {
       return name.equals("place") ? List.of("1") : subject.ids("scrutiny audit");
     }
+    if (path.contains("{referral}") && name.equals("file")) {
+      return subject.ids("referral file");
+    }
     return switch (name) {
       case "partnership",
           "reference",
@@ -161,7 +165,7 @@ final class CanaryRoutes {
       case "meeting" ->
           path.matches(".*\\{meeting}(/minutes)?") ? bothMeetings() : subject.ids(name);
       case "step" -> subject.ids(kindOfStep(path));
-      case "businessItem", "learningItem" -> subject.ids(name);
+      case "businessItem", "learningItem", "referral" -> subject.ids(name);
       case "file" ->
           path.contains("{businessItem}")
               ? subject.ids("business paper")

@@ -115,6 +115,7 @@ final class CanaryScenarios {
         business::publishMeeting,
         business::openMatter,
         business::draftReports,
+        new CanaryPublicReferrals(mk)::store,
         new CanaryLearning(mk)::course);
     return mk;
   }

@@ -30,6 +30,7 @@ enum CrawlParameterKind {
           Map.entry("kept", OWN),
           Map.entry("draft", OWN),
           Map.entry("callback", OWN),
+          Map.entry("referral", OWN),
           Map.entry("file", OWN),
           Map.entry("names", OWN),
           Map.entry("pastReview", OWN),

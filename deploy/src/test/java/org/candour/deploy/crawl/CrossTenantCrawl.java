@@ -121,7 +121,7 @@ final class CrossTenantCrawl {
               && !ask.isApiRequest()
               && answer.status() == 303
               && answer.head().contains("location=")
-              && answer.head().contains("/sign-in")
+              && (answer.head().contains("/sign-in") || leadsToPublicForm(ask, answer))
               && answer.body().isEmpty();
       CrawlResponse nothing =
           ask.isApiRequest()
@@ -131,6 +131,10 @@ final class CrossTenantCrawl {
         findings.add("NOT AS WHAT IS NOT THERE", user, ask, answer.diff(nothing));
       }
     }
+  }
+
+  private static boolean leadsToPublicForm(CrawlRequest ask, CrawlResponse answer) {
+    return ask.path().matches("/p/[^/]+/refer\\b.*") && answer.head().contains("/public/");
   }
 
   /** Tests the other tenant's URL, and the own URL with the other tenant's record ids. */

@@ -110,6 +110,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("mark", mark);
     aPastReview(unit, base, mark, all);
     someLearning(unit, base, aCase, mark, all);
+    aPublicReferral(unit, story, mark, all);
     String school =
         "{'do': 'add-organisation', 'agency': 'education', 'name': 'School of " + mark + "'}";
     all.put(
@@ -725,6 +726,26 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("disposal", "due");
     all.put("removePastReview:reason", "");
     all.put("removeAllHistory:reviews", "99999");
+  }
+
+  /** Sends a public referral and declines it, so that the crawl cannot use it up. */
+  private static void aPublicReferral(
+      CrawlUser unit, SetupScript story, String mark, Map<String, String> all) {
+    String request = CanaryPublicReferrals.request(story.partnership(), mark, mark);
+    String reference =
+        post(unit, CanaryPublicReferrals.form(story.partnership()), request)
+            .path("reference")
+            .asText();
+    JsonNode declined =
+        post(
+            unit,
+            "/api/partnerships/" + story.partnership() + "/public-referrals/" + reference,
+            "{'do': 'decline', 'reason': '" + mark + "'}");
+    all.put("referral", reference);
+    all.put("listPublicReferrals:show", "declined");
+    for (String where : List.of("getFileOfPublicReferral", "{referral}/files")) {
+      all.put(where + ":file", declined.at("/files/0/id").asText());
+    }
   }
 
   /** Starts an annual report, and writes the sections that it needs before it can be sent. */

@@ -108,7 +108,8 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
         .flatMap(review -> NationalDeadline.of(review, after));
   }
 
-  private CommandRunner.Written<CaseView> create(
+  /** Makes a referral as part of another command. */
+  public CommandRunner.Written<CaseView> create(
       CommandContext context, ReferralCommand.Refer command) {
     CaseCommandHandler.UpdatedCase created =
         followedUp(context, new CaseCommandHandler(context).refer(command));

@@ -11,9 +11,11 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
@@ -309,5 +311,23 @@ public record CaseView(
   private boolean attended(Sitting sitting) {
     return sitting.present().stream()
         .anyMatch(attendee -> attendee.person().equals(caller.user().person()));
+  }
+
+  /**
+   * Names the agency that referred or, if it is not listed, the organisation as far as the reader
+   * may see it.
+   */
+  public String referrerName(ReviewStatus review) {
+    if (!review.agency().isEmpty()) {
+      return framework().register().agencyName(review.agency());
+    }
+    return Journal.of(history()).known().stream()
+        .filter(
+            known ->
+                known.event() instanceof ReviewEvent.ReviewOpened opened
+                    && opened.review().equals(review.review()))
+        .findFirst()
+        .flatMap(known -> Referrer.detail(known.event().answers(), Referrer.ORGANISATION))
+        .orElse(Referrer.UNLISTED);
   }
 }

@@ -43,6 +43,7 @@ public sealed interface JournalEvent
         PersonEvent,
         PolicyEvent,
         PublicationEvent,
+        PublicReferralEvent,
         ReportEvent,
         RestoreEvent,
         RetentionEvent,

@@ -68,6 +68,7 @@ import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
@@ -229,6 +230,8 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.SittingCalledOff.class, DELIBERATION, NO_TEXT, ORIGINAL);
     row(ProgressEvent.SittingPlanned.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);
+    row(PublicReferralEvent.PublicReferralHandled.class, AUDITORS, CONFINED, ORIGINAL);
+    row(PublicReferralEvent.ReferralFormSwitched.class, AUDITORS, NO_TEXT, ORIGINAL);
     row(PublicationEvent.ReleaseConfirmed.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(PublicationEvent.ReleaseKept.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(PublicationEvent.ReleasePrepared.class, REVIEW, RELEASED, MAY_QUOTE);

@@ -168,6 +168,9 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
    * representatives.
    */
   private Stream<PersonId> referrers() {
+    if (review.agency().isEmpty() && !review.type().isMatter()) {
+      return Stream.empty(); // an unlisted organisation has no users
+    }
     Authority authority = authority();
     return caseFile
         .journal()

@@ -1,14 +1,21 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
@@ -16,6 +23,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -35,8 +43,10 @@ public final class ReferralValidator {
       return;
     }
     MatterValidator.validateOpening(reviewOpened, type, context, result);
+    Map<String, Value> answers = new HashMap<>(reviewOpened.answers());
     if (!type.isMatter()) {
-      validateAgency(reviewOpened.agency(), context, result);
+      validateReferrer(reviewOpened, context, result);
+      Referrer.FIELDS.forEach(field -> answers.remove(field.id()));
       requirePermissionToRefer(type, context, result);
     }
     context
@@ -54,13 +64,33 @@ public final class ReferralValidator {
         new DisagreementBlocks(context.assessment().reviews(), context.assessment().facts())
             .against(type.id(), type.name()));
     AnswerSetValidator.validate(
-        type.referral().questions(),
-        "",
-        reviewOpened.answers(),
-        context.assessment().facts(),
-        result);
+        type.referral().questions(), "", answers, context.assessment().facts(), result);
     ReviewStatus.tests(type, context.assessment().facts())
         .forEach(t -> result.recordFinding(t.test().rule(), t.finding()));
+  }
+
+  private static void validateReferrer(
+      ReviewOpened opened, CaseContext context, ValidationResult result) {
+    result.addViolation(referrerErrors(opened.answers()));
+    if (!opened.agency().isEmpty() || !context.isBusinessUnit()) {
+      validateAgency(opened.agency(), context, result);
+    } else {
+      result.addViolation(Referrer.missingOrganisation(opened.answers()));
+    }
+  }
+
+  /** Checks those details of the referrer that are given. */
+  public static List<Reason> referrerErrors(Map<String, Value> answers) {
+    List<Reason> reasons = new ArrayList<>();
+    for (Field field : Referrer.FIELDS) {
+      Optional.ofNullable(answers.get(field.id())).flatMap(field::validate).ifPresent(reasons::add);
+    }
+    if (Referrer.detail(answers, Referrer.EMAIL)
+        .filter(address -> !WorkEmailAddress.isValid(address))
+        .isPresent()) {
+      reasons.add(Reason.input(Referrer.EMAIL, WorkEmailAddress.WRONG));
+    }
+    return reasons;
   }
 
   /**
@@ -92,17 +122,21 @@ public final class ReferralValidator {
                 ? context.canRecordContent()
                 : referral.by().stream().anyMatch(context::holdsBeforeReferral));
     if (!allowed) {
-      String referrers = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
-      result.addViolation(
-          Reason.authority(
-                  "A referral for “"
-                      + type.name()
-                      + "” must come from "
-                      + (referrers.isEmpty() ? "an agency in this partnership" : referrers)
-                      + ".")
-              .withRule(referral.rule())
-              .withRemedy("Ask one of them to make the referral, or contact the business unit."));
+      result.addViolation(notPermitted(type));
     }
+  }
+
+  static Reason notPermitted(ReviewType type) {
+    String referrers =
+        type.referral().by().stream().map(Owner::name).collect(Collectors.joining(", "));
+    return Reason.authority(
+            "A referral for “"
+                + type.name()
+                + "” must come from "
+                + (referrers.isEmpty() ? "an agency in this partnership" : referrers)
+                + ".")
+        .withRule(type.referral().rule())
+        .withRemedy("Ask one of them to make the referral, or contact the business unit.");
   }
 
   private static void checkTypeApplies(
@@ -145,7 +179,7 @@ public final class ReferralValidator {
     static void validate(
         java.util.List<PathwayQuestion> questions,
         String option,
-        Map<String, org.candour.domain.criteria.Value> answers,
+        Map<String, Value> answers,
         org.candour.domain.criteria.Facts facts,
         ValidationResult result) {
       questions.stream()

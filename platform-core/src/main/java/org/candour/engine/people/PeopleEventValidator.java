@@ -23,6 +23,7 @@ import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.WebhookEvent.ProgramTold;
@@ -57,6 +58,11 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
         result.addViolation(
             Reason.authority("Only the business unit can manage integrations.")
                 .withRemedy("Ask the business unit to do it."));
+      }
+    } else if (event instanceof PublicReferralEvent) {
+      if (!context.isBusinessUnit()) {
+        result.addViolation(
+            Reason.authority("Only the business unit can manage public referrals."));
       }
     } else if (event instanceof SampleDrawn sampleDrawn) {
       SampleValidator.validate(sampleDrawn, context, result);

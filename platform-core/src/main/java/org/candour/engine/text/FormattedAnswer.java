@@ -11,7 +11,7 @@ import org.candour.domain.form.FieldKind;
  */
 public record FormattedAnswer(String label, String answer, boolean chronology) {
   /** Creates an answer that is shown in full. */
-  FormattedAnswer(String label, String answer) {
+  public FormattedAnswer(String label, String answer) {
     this(label, answer, false);
   }
 

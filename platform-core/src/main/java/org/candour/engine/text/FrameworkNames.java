@@ -24,6 +24,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 
@@ -104,7 +105,7 @@ public final class FrameworkNames {
       case ScrutinyRules.POINT_ID -> "Point for the report";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";
-      default -> id;
+      default -> Referrer.field(id).map(Field::label).orElse(id);
     };
   }
 

@@ -26,6 +26,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
@@ -132,6 +133,9 @@ public record PartnershipEntryFormatter(
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
       return OrganisationEntryFormatter.title(organisation);
     }
+    if (event instanceof PublicReferralEvent referral) {
+      return PublicReferralEntryFormatter.title(referral);
+    }
     if (event instanceof HistoryEvent history) {
       return HistoryEntryFormatter.title(history);
     }
@@ -230,7 +234,7 @@ public record PartnershipEntryFormatter(
           ? List.of("Telephone and cover details removed.")
           : contactDetails(howToReach);
     }
-    if (event instanceof HistoryEvent) {
+    if (event instanceof HistoryEvent || event instanceof PublicReferralEvent) {
       return List.of();
     }
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {

@@ -6,7 +6,9 @@ import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
 
 /** Describes entries that open a case or review, record facts or set the case aside. */
@@ -40,7 +42,9 @@ record ReviewEntryFormatter(CaseNames names) {
     }
     return EntryText.of(
         "Referred: " + type(reviewOpened),
-        "By " + FrameworkNames.agency(names.framework(), reviewOpened.agency()) + ".");
+        reviewOpened.agency().isEmpty()
+            ? "By " + Sentence.uncapitalise(Referrer.UNLISTED) + "."
+            : "By " + FrameworkNames.agency(names.framework(), reviewOpened.agency()) + ".");
   }
 
   /** Returns the name of the review type that was referred, whether or not it began. */

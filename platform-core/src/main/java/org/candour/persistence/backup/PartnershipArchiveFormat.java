@@ -48,6 +48,7 @@ final class PartnershipArchiveFormat {
                            disclosure_task: shared text and public meetings that someone has to check
                            report_task, letterhead: who has to act on a report; the letterhead
                            public_release, release_file, public_page: what is published, and whether the page is on
+                           public_referral, referral_file: referrals sent through the public form
       manifest.txt       every other file with its hash, as sha256sum writes it
 
       To take it into another installation:  java -jar candour.jar import FILE

@@ -70,6 +70,8 @@ public record ErasureTargets(Sql sql) {
           Map.entry(
               "file_text", "the text of files, encrypted with their keys and erased with them"),
           Map.entry("pack", "entries and page numbers; files made of it go with any erasure"),
+          Map.entry(
+              "public_referral", "emptied when a case accepts it, and otherwise erased whole"),
           Map.entry("head_key", "public keys"),
           Map.entry("letterhead", "the partnership's own address and logo"),
           Map.entry(
@@ -127,6 +129,13 @@ public record ErasureTargets(Sql sql) {
     for (String statement : REMOVE.values()) {
       reached += sql.update(statement, parameters(statement, partnership, subject));
     }
+    // an accepted referral keeps only these: the case has the rest
+    reached +=
+        sql.update(
+            "update public_referral set email = null, fingerprint = null"
+                + " where partnership = ? and case_id = ? and fingerprint is not null",
+            partnership.value(),
+            subject);
     return reached + deletePackFiles(partnership, subject);
   }
 

@@ -20,6 +20,9 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
           + " from attached_file f left join file_entry e"
           + " on e.partnership = f.partnership and e.file = f.id where f.partnership = ?";
 
+  private static final String IN_REFERRAL =
+      " exists (select 1 from referral_file p where p.partnership = f.partnership and p.file = f.id)";
+
   @Override
   public void begin(PartnershipId partnership, String id, boolean outside, Instant at) {
     sql.update(
@@ -142,7 +145,9 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   public List<FileRow> unscanned(PartnershipId partnership, int maximum) {
     return sql.query(
         ROWS
-            + " and f.scan = ? and e.place is not null and f.sealed_key is not null"
+            + " and f.scan = ? and (e.place is not null or"
+            + IN_REFERRAL
+            + ") and f.sealed_key is not null"
             + " order by f.id limit ?",
         SqlFileRepository::row,
         List.of(partnership.value(), Scan.WAITS.name(), maximum));
@@ -174,6 +179,8 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
         ROWS
             + " and ((e.place is null and f.begun_at < ? and not exists (select 1 from pack_copy c"
             + " where c.partnership = f.partnership and c.file = f.id)"
+            + " and not"
+            + IN_REFERRAL
             + " and not exists (select 1 from release_file r"
             + " where r.partnership = f.partnership and r.file = f.id))"
             + " or (e.place is null and f.sealed_key is null and f.pieces > 0)"

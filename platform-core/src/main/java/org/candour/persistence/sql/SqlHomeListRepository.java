@@ -41,6 +41,7 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
     return switch (list) {
       case EXCLUSIONS -> new Probe("case_exclusion", "person = ?");
       case ACCESS_REQUESTS -> new Probe("case_request", "true");
+      case PUBLIC_REFERRALS -> new Probe("public_referral", "state = 'WAITING'");
       case SUBMITTED_DRAFTS -> new Probe("draft", "state = 'sent'");
       case RETURNED_DRAFTS ->
           new Probe(

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 public enum FlashMessage {
   REFERRED("Referral received. The review has started."),
+  REFERRAL_ACCEPTED("Referral accepted. Its deadlines count from when it was received."),
+  REFERRAL_ADDED("The referral has been added to this case as a shared note, with any files."),
+  REFERRAL_DECLINED("Referral declined."),
+  REFERRAL_ERASED("The referral has been erased."),
+  REFERRAL_FORM_ON("The public referral form is on."),
+  REFERRAL_FORM_OFF("The public referral form is off."),
   SENT_BEFORE(
       "You have already sent this referral today, so we have not created a second case. To refer a different case, change at least one answer."),
   RECORDED("Your changes have been recorded."),

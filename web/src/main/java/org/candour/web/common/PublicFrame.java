@@ -1,4 +1,24 @@
 package org.candour.web.common;
 
+import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+
 /** The frame of a public page. Without a partnership, its name and link are empty. */
-public record PublicFrame(String title, String partnership, String home) {}
+public record PublicFrame(String title, String partnership, String home) {
+  /** Renders a controller's page in this frame, without Jakarta MVC, which would set a cookie. */
+  public static Response render(
+      Response response, String partnership, BiFunction<String, Map<String, ?>, String> templates) {
+    PageModel model = (PageModel) response.getEntity();
+    Map<String, Object> variables = new HashMap<>(model.variables());
+    Page page = (Page) Objects.requireNonNull(variables.get("page"));
+    variables.put(
+        "frame", new PublicFrame((page.failed() ? "Error: " : "") + page.title(), partnership, ""));
+    return Response.fromResponse(response)
+        .type("text/html;charset=UTF-8")
+        .entity(templates.apply(model.template(), variables))
+        .build();
+  }
+}

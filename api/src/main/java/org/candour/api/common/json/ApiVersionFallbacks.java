@@ -34,6 +34,7 @@ import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
@@ -301,6 +302,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   CaseLinkEvent.CaseUnlinked.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  PublicReferralEvent.ReferralFormSwitched.class,
+                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
+              Map.entry(
+                  PublicReferralEvent.PublicReferralHandled.class,
+                  new Fallback(DECEMBER_30, DutyEvent.DutyDone.class)),
               Map.entry(
                   DisclosureEvent.MatchesConfirmed.class,
                   new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),

@@ -1,6 +1,7 @@
 package org.candour.api.common.view;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Referrer;
 
 /** Creates answer parsers for the different sets of fields in a framework. */
 public final class FrameworkAnswerParsers {
@@ -31,7 +33,8 @@ public final class FrameworkAnswerParsers {
   /** For both facts and questions, either of which a correction may name. */
   public static JsonAnswerParser all(Framework framework) {
     return collect(
-        Stream.concat(framework.facts().values().stream(), framework.questions().stream()));
+        Stream.of(framework.facts().values(), framework.questions(), Referrer.FIELDS)
+            .flatMap(Collection::stream));
   }
 
   private static JsonAnswerParser collect(Stream<Field> fields) {

@@ -31,9 +31,11 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.RestrictedContent;
@@ -145,7 +147,9 @@ final class WorksheetBuilder {
         sections.add(
             Section.of(
                 "Referral from "
-                    + agency(opened.agency())
+                    + (opened.agency().isEmpty()
+                        ? Sentence.uncapitalise(Referrer.UNLISTED)
+                        : agency(opened.agency()))
                     + ", "
                     + LondonTime.format(entry.happened().day()),
                 answers(review.type().referral().questions(), opened),

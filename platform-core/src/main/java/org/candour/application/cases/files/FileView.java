@@ -170,7 +170,7 @@ public record FileView(
     return value != null && value.open() instanceof Value.Text text ? text.text() : "";
   }
 
-  private static State state(Optional<FileRow> row) {
+  static State state(Optional<FileRow> row) {
     if (row.flatMap(FileRow::key).isEmpty()) {
       return State.ERASED;
     }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
@@ -14,7 +15,7 @@ import org.candour.engine.progress.NationalDeadline;
 /**
  * A possible recipient of a letter about a review.
  *
- * @param agency the agency id; empty for the national Panel
+ * @param agency the agency id; empty for the national Panel and an unlisted referrer
  * @param name the display name
  */
 public record Addressee(LetterKind kind, ReviewStatus review, String agency, String name) {
@@ -41,12 +42,15 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
 
   private static Stream<Addressee> of(CaseView view, ReviewStatus review) {
     Set<String> agencies = new TreeSet<>(Set.of(review.agency()));
+    agencies.remove(Appointment.NO_AGENCY);
     review.steps().forEach(step -> agencies.addAll(step.agencies()));
     return Stream.of(
             panel(review)
                 .map(name -> new Addressee(LetterKind.NATIONAL, review, "", name))
                 .stream(),
-            Stream.of(agency(LetterKind.REFERRER, view, review, review.agency())),
+            Stream.of(
+                new Addressee(
+                    LetterKind.REFERRER, review, review.agency(), view.referrerName(review))),
             agencies.stream().map(id -> agency(LetterKind.AGENCY, view, review, id)))
         .flatMap(addressees -> addressees);
   }

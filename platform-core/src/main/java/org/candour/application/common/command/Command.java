@@ -42,6 +42,7 @@ public sealed interface Command
         PolicyDraftCommand,
         PolicyVersionCommand,
         PublicationCommand,
+        PublicReferralCommand,
         ReferralCommand,
         ReportCommand,
         RetentionCommand,

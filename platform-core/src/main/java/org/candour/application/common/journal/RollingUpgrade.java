@@ -13,8 +13,11 @@ import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -31,6 +34,8 @@ public final class RollingUpgrade {
           DisclosureEvent.MatchesConfirmed.class,
           CaseLinkEvent.CaseLinked.class,
           CaseLinkEvent.CaseUnlinked.class,
+          PublicReferralEvent.ReferralFormSwitched.class,
+          PublicReferralEvent.PublicReferralHandled.class,
           FamilyEvent.SubjectRecorded.class,
           FamilyEvent.SubjectWithdrawn.class,
           BusinessEvent.MeetingSubmitted.class,
@@ -60,6 +65,9 @@ public final class RollingUpgrade {
   /** The previous release also refuses an entry of a known kind that has a new field. */
   private static boolean isNew(JournalEvent event) {
     return NEW_EVENTS.contains(event.getClass())
+        || (event instanceof ReviewEvent.ReviewOpened opened
+            && opened.agency().isEmpty()
+            && opened.answers().containsKey(Referrer.ORGANISATION))
         || (event instanceof ReportEvent.ReportSubmitted submitted
             && submitted.layout().isPresent());
   }

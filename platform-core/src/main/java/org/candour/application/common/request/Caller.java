@@ -133,6 +133,10 @@ public record Caller(
     return inBusinessUnit || scrutineer;
   }
 
+  public boolean canSeePublicReferrals() {
+    return inBusinessUnit || scrutineer;
+  }
+
   public boolean canManageCalendar() {
     return inBusinessUnit();
   }

@@ -8,6 +8,7 @@ import org.candour.application.common.command.Command;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PolicyDraftCommand;
+import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ScrutinyCommand;
@@ -39,6 +40,8 @@ final class ClosedPartnershipPolicy {
           ErasureCommand.Erase.class,
           ErasureCommand.EraseItems.class,
           RetentionCommand.EraseRecord.class,
+          PublicReferralCommand.DeclineReferral.class,
+          PublicReferralCommand.EraseReferral.class,
           PublicationCommand.WithdrawRelease.class,
           PolicyDraftCommand.ThrowAwayDrafts.class);
 
@@ -49,6 +52,7 @@ final class ClosedPartnershipPolicy {
       Set.of(
           RetentionCommand.PlaceHold.class,
           RetentionCommand.LiftHold.class,
+          PublicReferralCommand.HoldReferral.class,
           PublicationCommand.KeepRelease.class,
           ScrutinyCommand.AnswerChallenge.class);
 

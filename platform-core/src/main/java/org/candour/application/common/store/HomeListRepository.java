@@ -11,6 +11,7 @@ public interface HomeListRepository {
     /** The cases in which the person has a conflict of interest. */
     EXCLUSIONS,
     ACCESS_REQUESTS,
+    PUBLIC_REFERRALS,
     SUBMITTED_DRAFTS,
     RETURNED_DRAFTS,
 

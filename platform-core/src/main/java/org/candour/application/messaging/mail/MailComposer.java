@@ -27,15 +27,19 @@ record MailComposer(MailEnqueuer context) {
       return Optional.empty();
     }
     Framework framework = inForce.get();
-    if ((MailKind.of(first.kind()) == MailKind.NOTICE || SurveyLinkIssuer.handles(first))
+    if ((MailKind.of(first.kind()) == MailKind.NOTICE
+            || SurveyLinkIssuer.handles(first)
+            || PublicReferralNotifier.isForReferrer(first))
         && isExpired(first)) {
-      // Fail it rather than drop it: a notice or survey must still be sent.
+      // Fail it rather than drop it: a notice, survey or receipt must still be sent.
 
       end(rows, OutboxRow.State.FAILED, MailFailure.AWAY.code());
       return Optional.empty();
     }
     MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
-    if (TeamMailboxNotifier.handles(first) || SurveyLinkIssuer.handles(first)) {
+    if (TeamMailboxNotifier.handles(first)
+        || SurveyLinkIssuer.handles(first)
+        || PublicReferralNotifier.isForReferrer(first)) {
       Optional<RenderedMail> copy = toNonUser(first, framework, sender);
       if (copy.isEmpty()) {
         end(rows, OutboxRow.State.DROPPED, "");
@@ -89,12 +93,13 @@ record MailComposer(MailEnqueuer context) {
                 joinLink.map(IssuedInvitationLink::path)));
   }
 
-  /**
-   * Renders a survey link or a team mailbox's copy, neither of which goes to a user's own address.
-   */
+  /** Renders an email that does not go to a user's own address. */
   private Optional<RenderedMail> toNonUser(OutboxRow row, Framework framework, MailSender sender) {
     if (isExpired(row)) {
       return Optional.empty();
+    }
+    if (PublicReferralNotifier.isForReferrer(row)) {
+      return new PublicReferralNotifier(context).renderReply(row, framework, sender);
     }
     return SurveyLinkIssuer.handles(row)
         ? new SurveyLinkIssuer(context).render(row, framework, sender)

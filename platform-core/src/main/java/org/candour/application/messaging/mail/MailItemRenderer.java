@@ -37,6 +37,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               MailKind.PAPERS,
               NO_CASE,
               mail -> new PackNotifier(mail.context()).render(mail.row())),
+          about(
+              PublicReferralNotifier::isForBusinessUnit,
+              NO_CASE,
+              mail -> new PublicReferralNotifier(mail.context()).renderTask(mail.row())),
           ofKind(
               MailKind.POLICY,
               NO_CASE,

@@ -28,6 +28,8 @@ public enum MailKind {
   MEETING("Meeting", "mail about a meeting"),
   /** The pack for a meeting is ready to read. Sent as a separate email. */
   PAPERS("Meeting papers", "mail about a meeting"),
+  /** The receipt or outcome of a public referral, for a person who is not a user. */
+  REFERRAL("Reply to a public referral", "mail about a referral"),
   /** An invitation link for a new user. Sent as a separate email. */
   INVITED("Account invitation", "mail about an invitation"),
   /** A link to a course survey, for a person who is not a user. Sent as a separate email. */

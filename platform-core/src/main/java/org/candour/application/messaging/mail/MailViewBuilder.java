@@ -80,6 +80,9 @@ record MailViewBuilder(RequestContext request) {
   }
 
   private String recipient(OutboxRow row) {
+    if (PublicReferralNotifier.isForReferrer(row)) {
+      return "The sender of referral " + row.about();
+    }
     if (SurveyLinkIssuer.handles(row)) {
       return "A course participant or their manager";
     }

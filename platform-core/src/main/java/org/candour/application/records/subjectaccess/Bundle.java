@@ -98,6 +98,7 @@ public final class Bundle {
           case CASE -> "case-" + id.key().replaceAll("[^A-Za-z0-9-]", "-");
           case MEETING -> "meeting";
           case PERSON -> "person";
+          case REFERRAL -> "referral";
           case HISTORY -> "past-review";
         };
     return String.format(Locale.ROOT, "%02d-%s.docx", number, name);

@@ -76,6 +76,9 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
         switch (id.kind()) {
           case CASE -> loadCase(id, stage);
           case MEETING -> loadMeeting(id);
+          case REFERRAL ->
+              read(request -> PublicReferralRecords.load(request, id.key()))
+                  .orElseThrow(NoAccessException::new);
           case HISTORY ->
               read(request ->
                       request

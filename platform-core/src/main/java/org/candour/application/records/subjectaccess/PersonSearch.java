@@ -19,6 +19,7 @@ import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.notes.FormDraftRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Excerpt;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Result;
 import org.candour.application.work.search.Batches;
@@ -64,6 +65,12 @@ record PersonSearch(
         .read(
             request -> request.tx().repository(HistoryRepository.class).all(request.partnership()))
         .forEach(review -> result(PastReviewRecords.of(review)).ifPresent(all::add));
+    for (PublicReferralRow row : reader.read(PublicReferralRecords::held)) {
+      reader
+          .read(request -> PublicReferralRecords.load(request, row.reference()))
+          .flatMap(this::result)
+          .ifPresent(all::add);
+    }
     all.addAll(meetings);
     all.addAll(people);
     return reader.read(request -> finish(request, ListRows.Page.of(all, page, PageOfCases.SIZE)));

@@ -14,6 +14,8 @@ public record RecordId(Kind kind, String key) {
     CASE,
     MEETING,
     PERSON,
+    /** A public referral that is waiting or was declined. */
+    REFERRAL,
     /** An imported review. */
     HISTORY
   }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.StoredFileService;
+import org.candour.application.cases.referral.OpenReferralForm;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
@@ -56,7 +57,8 @@ public class PublicPageService {
       String name,
       Instant since,
       List<ReleaseRow> releases,
-      Themes themes) {}
+      Themes themes,
+      boolean takesReferrals) {}
 
   /**
    * The public page as the business unit manages it.
@@ -143,13 +145,15 @@ public class PublicPageService {
       PartnershipId partnership, Store.Tx tx, Instant since, List<ReleaseRow> releases) {
     Instant now = queries.now();
     LocalDate today = LondonTime.dayOf(now);
-    FrameworkHistory history = new PartnershipData(partnership, tx, cache, now).history();
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
+    FrameworkHistory history = data.history();
     return new Site(
         partnership,
         history.on(today).map(Framework::name).orElse(""),
         since,
         releases,
-        history.themes(today));
+        history.themes(today),
+        OpenReferralForm.isOn(partnership, data));
   }
 
   /** Writes a file of a release that {@link #release} returned. */

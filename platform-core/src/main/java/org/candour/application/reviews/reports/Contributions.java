@@ -56,7 +56,13 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
             ways.add(how);
           }
         };
-    add.accept(record.review().agency(), "Made the referral");
+    if (record.review().agency().isEmpty()) {
+      contributed.put(
+          record.view().referrerName(record.review()),
+          new ArrayList<>(List.of("Made the referral")));
+    } else {
+      add.accept(record.review().agency(), "Made the referral");
+    }
     List<StepStatus> steps = record.review().steps().stream().filter(included).toList();
     for (StepStatus step : steps) {
       if (step.step() instanceof Step.Obligation duty

@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SharingService;
+import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.cases.returns.PendingReturnApproval;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.disclosure.ReferredTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.HomeListRepository.HomeList;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.messaging.mail.MailService;
@@ -43,11 +45,15 @@ public record Attention(
     int failedWebhooks,
     int referredTexts) {
 
-  /** The minutes, agency returns and public meetings that the user has to approve or change. */
+  /**
+   * The minutes, agency returns, public meetings and referrals that the user has to approve or
+   * change.
+   */
   public record Approvals(
       List<MinutesView.Waiting> minutes,
       List<PendingReturnApproval> returns,
-      List<MeetingPublisher.Waiting> meetings) {
+      List<MeetingPublisher.Waiting> meetings,
+      List<PublicReferralRow> referrals) {
     static Approvals of(RequestContext request, Set<HomeList> withRows) {
       return new Approvals(
           withRows.contains(HomeList.MINUTES) ? MinutesService.waiting(request) : List.of(),
@@ -56,6 +62,9 @@ public record Attention(
               : List.of(),
           withRows.contains(HomeList.DISCLOSURE_TASKS)
               ? MeetingPublisher.waiting(request)
+              : List.of(),
+          withRows.contains(HomeList.PUBLIC_REFERRALS)
+              ? ReferralInboxService.waiting(request)
               : List.of());
     }
   }

@@ -29,6 +29,7 @@ public final class NotSearched {
           OTHER_MEETING_TEXT,
           OTHER_BUSINESS,
           "Risks, audits, courses and other records that are not cases, and imported past reviews",
+          "Public referrals that are waiting or were declined",
           "The partnership’s list of people",
           "The words “the”, “case”, “no”, “number” and “re”, except in a name");
 
@@ -42,6 +43,7 @@ public final class NotSearched {
           ATTACHMENTS,
           DRAFT_RETURNS,
           "Private drafts of forms that have not been sent",
+          "The text of files sent with a public referral that is waiting or was declined",
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
           OTHER_BUSINESS,

@@ -126,6 +126,7 @@ import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
@@ -443,6 +444,9 @@ class JournalFormatTest {
         new InvitationEvent.AccountChanged(new PersonId("invited 1"), MO, new PersonId("mo-2")),
         new OrganisationEvent.OrganisationRecorded(
             "org-1", "schools", "Mill School", "Ash", false, ANSWERS),
+        new PublicReferralEvent.ReferralFormSwitched(true),
+        new PublicReferralEvent.PublicReferralHandled(
+            "R-7K3M-Q9XD", PublicReferralEvent.Handling.ERASED, ANSWERS),
         new PersonEvent.HowToReach(MO, ANSWERS),
         new HistoryEvent.HistoryImported(List.of("past-1"), 3),
         new HistoryEvent.HistoryRemoved(List.of("past-1"), Optional.of("item-1"), ANSWERS),

@@ -1,7 +1,6 @@
 package org.candour.web.assurance.learning;
 
 import jakarta.ws.rs.core.Response;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +8,6 @@ import java.util.stream.Collectors;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.domain.form.Field;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageModel;
 import org.candour.web.common.PublicFrame;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
@@ -36,20 +34,15 @@ public record SurveyPage(String status, String course, List<Question> questions)
         FormFlow.of(
             form -> new FormPage("learning/survey.vm", Page.plain(title), of(survey, form)));
     Response response = errors.isEmpty() ? flow.show(data) : flow.reject(data, errors);
-    PageModel page = (PageModel) response.getEntity();
-    Map<String, Object> variables = new HashMap<>(page.variables());
-    variables.put(
-        "frame",
-        new PublicFrame(errors.isEmpty() ? title : "Error: " + title, survey.partnership(), ""));
     int status =
         switch (survey.status()) {
           case OPEN, RECEIVED -> response.getStatus();
           case USED, CLOSED -> GONE;
         };
-    return Response.status(status)
-        .type("text/html;charset=UTF-8")
-        .entity(templates.render(page.template(), variables))
-        .build();
+    return PublicFrame.render(
+        Response.fromResponse(response).status(status).build(),
+        survey.partnership(),
+        templates::render);
   }
 
   private static String title(SurveyService.SurveyForm survey) {

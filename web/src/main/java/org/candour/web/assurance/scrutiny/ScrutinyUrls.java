@@ -42,6 +42,9 @@ final class ScrutinyUrls {
         new Link(
             "Audits", WorkspaceUrls.audits(caller), activeTab.equals(WorkspaceUrls.audits(caller))),
         new Link("Audit samples", samples(caller), activeTab.equals(samples(caller))),
+        Link.to(
+            "Declined referrals",
+            Urls.of("p", caller.user().partnership().value(), "referrals") + "?show=declined"),
         Link.to("Refused requests", Urls.of("p", caller.user().partnership().value(), "refusals")));
   }
 }

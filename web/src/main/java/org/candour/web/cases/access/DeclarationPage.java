@@ -6,6 +6,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.DeclarationService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Referrer;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
@@ -70,6 +72,8 @@ public record DeclarationPage(
         + ", referred "
         + review.opened().displayText()
         + " by "
-        + view.framework().register().agencyName(review.agency());
+        + (review.agency().isEmpty()
+            ? Sentence.uncapitalise(Referrer.UNLISTED)
+            : view.framework().register().agencyName(review.agency()));
   }
 }

@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,15 +96,10 @@ public class ReferralController extends AbstractController {
     Page layout =
         Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
             .withBreadcrumbs(Link.to("Refer a case", url(caller)));
-    LocalDate today = LondonTime.dayOf(clock.instant());
+
     return form.flow(layout, url(caller), () -> warnings(form))
         .check(CaseLinkControls::errorsInReferral)
-        .check(data -> form.family().map(family -> family.errors(today)).orElse(List.of()))
-        .check(
-            data ->
-                form.subjects()
-                    .map(subjects -> subjects.errors(clock.instant()))
-                    .orElse(List.of()));
+        .check(data -> form.familyErrors(clock.instant()));
   }
 
   private ReferralCheckPage.Warnings warnings(ReferralForm form) {

@@ -1,6 +1,7 @@
 package org.candour.web.cases.referral;
 
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,17 +14,19 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.Caller;
-import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
@@ -45,11 +48,39 @@ import org.candour.web.common.form.Question;
 /**
  * A referral form for one review type: the framework's questions, the submitted answers and the
  * resulting command.
+ *
+ * @param user empty on the public form
  */
-record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<CaseView> into) {
+record ReferralForm(
+    ReviewType type,
+    Framework framework,
+    Optional<Caller> user,
+    FormData formData,
+    Optional<CaseView> into) {
   private static final Control<EventTime> RECEIVED =
       Control.dateTime("happened", "The date it happened")
           .onlyIf(data -> data.is("basis", "report"));
+
+  ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<CaseView> into) {
+    this(type, caller.framework(), Optional.of(caller), formData, into);
+  }
+
+  /** Creates the form for a person without an account. */
+  static ReferralForm forPublic(ReviewType type, Framework framework, FormData formData) {
+    return new ReferralForm(type, framework, Optional.empty(), formData, Optional.empty());
+  }
+
+  Caller caller() {
+    return user.orElseThrow();
+  }
+
+  /** Checks the relatives and further subjects. */
+  List<FieldError> familyErrors(Instant now) {
+    List<FieldError> errors = new ArrayList<>();
+    family().ifPresent(family -> errors.addAll(family.errors(LondonTime.dayOf(now))));
+    subjects().ifPresent(subjects -> errors.addAll(subjects.errors(now)));
+    return errors;
+  }
 
   /** Creates the form of a referral that opens a new case. */
   static ReferralForm of(ReviewType type, Caller caller, FormData formData) {
@@ -91,7 +122,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     ReferralPage.CaseDetails details =
         new ReferralPage.CaseDetails(
             knownLines(),
-            into.map(view -> CaseHeader.url(caller, view.reference()) + "/facts").orElse(""),
+            into.map(view -> CaseHeader.url(view.caller(), view.reference()) + "/facts").orElse(""),
             fields().stream().map(field -> factQuestion(field, errors)).toList(),
             merge().shown(),
             dateWarnings().asked());
@@ -107,7 +138,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         typesUrl + Urls.of(type.id()),
         typesUrl,
         ReasonView.of(type.referral().rule()),
-        agencies(),
+        referrer().section(),
         details,
         questions,
         family()
@@ -142,7 +173,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   /** Returns the family part, which a new case has if its referral identifies a person. */
   Optional<ReferralFamilyForm> family() {
     return into.isEmpty() && type.referral().facts().stream().anyMatch(CaseSubject::identifies)
-        ? Optional.of(new ReferralFamilyForm(caller.framework(), formData))
+        ? Optional.of(new ReferralFamilyForm(framework, formData))
         : Optional.empty();
   }
 
@@ -290,7 +321,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   private DateWarnings dateWarnings() {
     return new DateWarnings(
-        FormAnswers.FACT, caller.framework(), allFacts(), facts().values().keySet(), formData);
+        FormAnswers.FACT, framework, allFacts(), facts().values().keySet(), formData);
   }
 
   Facts allFacts() {
@@ -300,7 +331,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   }
 
   private Stream<Field> referralFacts() {
-    return caller.framework().facts().values().stream()
+    return framework.facts().values().stream()
         .filter(f -> type.referral().facts().contains(f.id()));
   }
 
@@ -315,32 +346,12 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         .isPresent();
   }
 
-  /**
-   * Returns the agencies that the caller may refer for: their own, or any for the business unit.
-   */
-  private List<Question.Pick> agencies() {
-    return caller.framework().agencies().values().stream()
-        .filter(agency -> caller.canActFor(agency.id()))
-        .map(agency -> new Question.Pick(agency.id(), agency.name(), agency.id().equals(agency())))
-        .toList();
-  }
-
-  /** Returns the chosen agency, which defaults to the only one that the caller can refer for. */
-  private String agency() {
-    String sent = formData.text("agency");
-    List<String> own =
-        caller.agencies().stream().filter(caller.framework().agencies()::containsKey).toList();
-    return sent.isEmpty() && own.size() == 1 && !caller.canActForOthers() ? own.get(0) : sent;
+  private ReferrerForm referrer() {
+    return new ReferrerForm(framework, type, user, formData);
   }
 
   List<FieldError> errors() {
-    List<FieldError> errors = new ArrayList<>();
-    Control<String> referrer =
-        Control.choice(
-            "agency",
-            caller.framework().agencies().keySet(),
-            "Select the agency making the referral");
-    referrer.error(formData.with("agency", agency())).ifPresent(errors::add);
+    List<FieldError> errors = new ArrayList<>(referrer().errors());
     errors.addAll(concurrentEdits());
     errors.addAll(facts().errors());
     errors.addAll(missingFacts());
@@ -361,7 +372,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  private FieldError atControl(Reason reason) {
+  FieldError atControl(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
         type.referral().askedQuestions().stream()
@@ -376,15 +387,12 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   private static String ownField(String field) {
     return switch (field) {
       case "agency", "why", "happened" -> field;
-      default -> "";
+      default -> Referrer.field(field).map(Field::id).orElse("");
     };
   }
 
   private List<AnswerLine> answers() {
-    List<AnswerLine> lines = new ArrayList<>();
-    Optional.ofNullable(caller.framework().agencies().get(agency()))
-        .map(Agency::name)
-        .ifPresent(n -> lines.add(new AnswerLine("Referred by", n)));
+    List<AnswerLine> lines = new ArrayList<>(referrer().summary());
     lines.addAll(AnswerLine.of(fields(), facts().values()));
     lines.addAll(
         AnswerLine.of(
@@ -413,18 +421,24 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return lines;
   }
 
+  private Map<String, Value> allAnswers() {
+    Map<String, Value> answers = new LinkedHashMap<>(questionAnswers().values());
+    answers.putAll(referrer().details());
+    return answers;
+  }
+
   /** Builds the command that opens the review in an existing case. */
   ReviewCommand.OpenReview openReviewCommand() {
     return new ReviewCommand.OpenReview(
-        type.id(), agency(), facts().values(), questionAnswers().values());
+        type.id(), referrer().agency(), facts().values(), allAnswers());
   }
 
   ReferralCommand.Refer command() {
     return new ReferralCommand.Refer(
         type.id(),
-        agency(),
+        referrer().agency(),
         facts().values(),
-        questionAnswers().values(),
+        allAnswers(),
         family()
             .flatMap(ReferralFamilyForm::family)
             .map(family -> family.withSubjects(subjects().orElseThrow().subjects())));

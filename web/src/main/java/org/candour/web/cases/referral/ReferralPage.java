@@ -18,10 +18,18 @@ public record ReferralPage(
     String action,
     String back,
     ReasonView rule,
-    List<Question.Pick> agencies,
+    ReferrerSection referrer,
     CaseDetails details,
     List<Question> questions,
     List<FamilySection> family) {
+
+  /**
+   * The questions about who is referring.
+   *
+   * @param own whether a person without an account gives their own details
+   * @param onBehalf whether the user may give another person's
+   */
+  public record ReferrerSection(List<Question.Pick> agencies, boolean own, boolean onBehalf) {}
 
   /**
    * The facts of the case.

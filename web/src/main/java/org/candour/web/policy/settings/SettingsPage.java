@@ -27,6 +27,13 @@ public record SettingsPage(List<OptionCard> options) {
               "Past reviews, with their findings and action plans.",
               base + "/history"));
     }
+    if (caller.canSeePublicReferrals()) {
+      options.add(
+          new OptionCard(
+              "Public referrals",
+              "The form for professionals without an account, and what they have sent.",
+              base + "/referrals"));
+    }
     if (caller.canErase()) {
       options.add(
           new OptionCard(

@@ -3,6 +3,8 @@ package org.candour.web.records.retention;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.retention.RetainedRecordId;
@@ -26,7 +28,8 @@ public record RetentionListPage(
     List<RecordRow> onHold,
     String storedData,
     long pastReviews,
-    String history) {
+    String history,
+    DeclinedReferrals referrals) {
   static final String TITLE = "Retention and legal holds";
 
   /**
@@ -76,11 +79,20 @@ public record RetentionListPage(
     }
   }
 
+  /**
+   * How many declined public referrals are due for disposal or on hold, and where they are listed.
+   */
+  public record DeclinedReferrals(long due, long held, String href) {}
+
   static String url(Caller caller) {
     return Urls.of("p", caller.user().partnership().value(), "retention");
   }
 
-  static RetentionListPage of(RetentionView.Listed all, long pastReviews, Caller caller) {
+  static RetentionListPage of(
+      RetentionView.Listed all,
+      long pastReviews,
+      ToLongFunction<ReferralInbox.Filter> referrals,
+      Caller caller) {
     return new RetentionListPage(
         all.set(),
         all.past().stream().map(row -> RecordRow.of(row, caller)).toList(),
@@ -88,6 +100,10 @@ public record RetentionListPage(
         all.held().stream().map(row -> RecordRow.of(row, caller)).toList(),
         StoredDataForm.url(caller, new ErasureScope.Partnership()),
         pastReviews,
-        HistoryListPage.url(caller));
+        HistoryListPage.url(caller),
+        new DeclinedReferrals(
+            referrals.applyAsLong(ReferralInbox.Filter.DUE),
+            referrals.applyAsLong(ReferralInbox.Filter.HELD),
+            Urls.of("p", caller.user().partnership().value(), "referrals")));
   }
 }

@@ -73,6 +73,7 @@ public record ResultsPage(
     return switch (id.kind()) {
       case CASE -> Urls.of("cases", id.key());
       case HISTORY -> Urls.of("history", id.key());
+      case REFERRAL -> Urls.of("referrals", id.key());
       case MEETING -> Urls.of("meetings", id.body(), id.meeting());
       case PERSON -> "/people/person?who=" + Urls.encode(id.key());
     };

@@ -17,7 +17,7 @@ import org.candour.web.common.Urls;
 
 /** View model of a partnership's public list of releases, by year. */
 public record PublicListPage(
-    List<Link> kinds, List<Link> years, List<Link> themes, List<Year> groups) {
+    List<Link> kinds, List<Link> years, List<Link> themes, List<Year> groups, String referHref) {
   private static final int EXCERPT = 280;
 
   /** The releases of one year. */
@@ -60,7 +60,8 @@ public record PublicListPage(
             : links("All themes", themes, theme, value -> url(base, kind, year, value)),
         byYear.entrySet().stream()
             .map(group -> new Year(group.getKey(), group.getValue()))
-            .toList());
+            .toList(),
+        site.takesReferrals() ? base + "/refer" : "");
   }
 
   private static Entry entry(PublicPageService.Site site, ReleaseRow release) {

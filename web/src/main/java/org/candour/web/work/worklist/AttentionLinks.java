@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.candour.application.cases.returns.PendingReturnApproval;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
@@ -44,6 +45,7 @@ public class AttentionLinks {
   /** Returns everything for the home page: approvals first, then administration. */
   List<Link> all(Caller caller, HomeView.Pending pending, Attention attention) {
     return Stream.of(
+            publicReferrals(caller, attention.approvals().referrals()),
             referredTexts(caller, attention.referredTexts()),
             approvals(caller, pending, attention.approvals()),
             accessRequests(caller, pending),
@@ -192,6 +194,24 @@ public class AttentionLinks {
                         + "/"
                         + inheritedChanges.version()))
         .toList();
+  }
+
+  /** Links to the only referral that is waiting, or else to the list. */
+  private static List<Link> publicReferrals(Caller caller, List<PublicReferralRow> waiting) {
+    if (waiting.isEmpty()) {
+      return List.of();
+    }
+    String inbox = Urls.of("p", caller.user().partnership().value(), "referrals");
+    String received =
+        "received on " + LondonTime.format(LondonTime.dayOf(waiting.get(0).received()));
+    return List.of(
+        waiting.size() == 1
+            ? Link.to(
+                "Accept or decline a referral " + received,
+                inbox + Urls.of(waiting.get(0).reference()))
+            : Link.to(
+                "Accept or decline " + waiting.size() + " referrals, the first " + received,
+                inbox));
   }
 
   private static List<Link> referredTexts(Caller caller, int waiting) {

@@ -14,7 +14,16 @@ class RetentionListPageTest {
   void links_to_the_form_that_sets_a_retention_period() {
     CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
     Page page = Page.of(scene.caller(), MenuSection.CASES, RetentionListPage.TITLE);
-    RetentionListPage view = new RetentionListPage(false, List.of(), false, List.of(), "", 0, "");
+    RetentionListPage view =
+        new RetentionListPage(
+            false,
+            List.of(),
+            false,
+            List.of(),
+            "",
+            0,
+            "",
+            new RetentionListPage.DeclinedReferrals(0, 0, ""));
 
     assertThat(TestPageRenderer.page("retention/list.vm", page, view))
         .contains("/policy/draft/part?at=retention\"");

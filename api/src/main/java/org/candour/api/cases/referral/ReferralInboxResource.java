@@ -1,0 +1,147 @@
+package org.candour.api.cases.referral;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.referral.ReferralInbox;
+import org.candour.application.cases.referral.ReferralInboxService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.http.DownloadResponses;
+import org.candour.http.MaxBodySize;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint for the referrals sent through the public form, and for its switch. */
+@Path("partnerships/{partnership}/public-referrals")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ReferralInboxResource extends AbstractResource {
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  private static final Map<
+          String, BiFunction<String, JsonRequest, PublicReferralCommand.OnReferral>>
+      COMMANDS =
+          Map.of(
+              "accept", ReferralInboxResource::accept,
+              "add-to-case",
+                  (referral, json) ->
+                      new PublicReferralCommand.AddReferralToCase(referral, json.text("case")),
+              "decline",
+                  (referral, json) ->
+                      new PublicReferralCommand.DeclineReferral(referral, json.narrative("reason")),
+              "place-hold",
+                  (referral, json) ->
+                      new PublicReferralCommand.HoldReferral(
+                          referral, true, json.narrative("reason")),
+              "lift-hold",
+                  (referral, json) ->
+                      new PublicReferralCommand.HoldReferral(
+                          referral, false, json.narrative("reason")),
+              "erase", ReferralInboxResource::erase);
+
+  @Inject ReferralInboxService inbox;
+  @Inject AttachmentService attachments;
+
+  @GET
+  public PublicReferralResponse.Listed list(
+      @QueryParam("show") @DefaultValue("waiting") String show,
+      @QueryParam("page") @Nullable String page) {
+    require(caller().canSeePublicReferrals());
+    ReferralInbox.Filter filter =
+        ReferralInbox.Filter.of(show)
+            .orElseThrow(
+                () ->
+                    InvalidRequestException.of(
+                        "show", "“show” must be waiting, accepted, declined, due or held."));
+    return inbox
+        .list(user(), filter, QueryParams.page(page))
+        .map(PublicReferralResponse.Listed::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response turn(JsonRequest json) {
+    TenantUser user = caller().user();
+    boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        inbox.turn(user, on, CommandOptions.now()),
+        Response.Status.OK,
+        PublicReferralResponse.Listed::of);
+  }
+
+  @GET
+  @Path("{referral}")
+  public PublicReferralResponse read(@PathParam("referral") String referral) {
+    return inbox
+        .view(user(), referral)
+        .map(PublicReferralResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Path("{referral}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response handle(@PathParam("referral") String referral, JsonRequest json) {
+    TenantUser user = caller().user();
+    PublicReferralCommand.OnReferral command =
+        json.oneOf("do", COMMANDS, ReferralInboxResource::accept).apply(referral, json);
+    CommandOptions options =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            json.optionalNarrative("why"),
+            Optional.empty(),
+            commandOptions().idempotencyKeyOnly().key());
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        inbox.execute(user, command, options), Response.Status.OK, PublicReferralResponse::of);
+  }
+
+  @GET
+  @Path("{referral}/files/{file}")
+  @Produces(MediaType.WILDCARD)
+  public Response download(@PathParam("referral") String referral, @PathParam("file") String id) {
+    return inbox
+        .view(user(), referral)
+        .flatMap(view -> view.file(id))
+        .flatMap(file -> attachments.openChecked(user(), file))
+        .map(DownloadResponses::file)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private static PublicReferralCommand.OnReferral accept(String referral, JsonRequest json) {
+    return new PublicReferralCommand.AcceptReferral(
+        referral,
+        json.flag("unlisted") ? Optional.of(Appointment.NO_AGENCY) : json.optionalText("agency"));
+  }
+
+  private static PublicReferralCommand.OnReferral erase(String referral, JsonRequest json) {
+    json.oneOf("confirm", Map.of("cannot be undone", true), false);
+    return new PublicReferralCommand.EraseReferral(referral, json.narrative("reason"));
+  }
+}

@@ -1,0 +1,38 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.application.cases.referral.PublicReferralService;
+import org.candour.application.cases.referral.ReferralInboxService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.LondonTime;
+
+/** Turns on a demo partnership's public referral form, and sends the referrals that wait in it. */
+record DemoPublicReferrals(
+    ReferralInboxService inbox, PublicReferralService referrals, InstantSource clock) {
+  void seed(TenantUser manager) {
+    DemoScriptRunner.requireSuccess(inbox.turn(manager, true, CommandOptions.now()));
+    String partnership = manager.partnership().value();
+    for (JsonNode item :
+        DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read("public-referrals"))) {
+      Framework framework = referrals.form(partnership).orElseThrow().framework();
+      var dates =
+          new DemoScriptDates(
+              LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
+      JsonRequest json =
+          JsonRequest.of((ObjectNode) dates.resolve(item.path("referral"), Map.of()));
+      ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
+      json.validate();
+      DemoScriptRunner.requireSuccess(referrals.send(partnership, referral, Optional::empty));
+    }
+  }
+}

@@ -1,0 +1,19 @@
+# Referrals that wait in the demo, as the REST API takes them. Everyone named is fictional.
+- partnership: dudley
+  referral:
+    type: safeguarding-adult-review
+    referrer: { name: Joanne Penhale, organisation: Larch House care home (demo), email: joanne.penhale@example.org, telephone: 01632 960 555 }
+    facts: { adult-name: Wilfred Tranmere, born: P84Y3M2D, incident-on: T-9, in-area: true, adult-died: true, adult-abuse: suspected, adult-abuse-serious: true }
+    relatives:
+      - details: { name: Edna Tranmere, relationship: sister, household: false }
+    answers:
+      raised-by: professional
+      evidence: This is a fictional referral for the demo. Wilfred came to us badly underweight and died nine days later. His home care had stopped after a stay in hospital, and no agency had visited for a month.
+      present-safety: He lived alone.
+      parallel-proceedings: The death has been reported to the coroner.
+      lead-consulted: The home's safeguarding lead
+      lead-consulted-on: T-2
+      authorised-by: safeguarding-lead
+      authoriser: The home's safeguarding lead
+      care-needs: true
+      working-concern: true

@@ -1,0 +1,400 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.web.cases.referral.ReferralDesk.file;
+
+import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.files.ReferralFileStore;
+import org.candour.application.cases.letters.Addressee;
+import org.candour.application.cases.notes.shared.SharedNote;
+import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.ReferralInbox.Filter;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
+import org.candour.application.common.command.PublicReferralCommand.AddReferralToCase;
+import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
+import org.candour.application.common.command.PublicReferralCommand.EraseReferral;
+import org.candour.application.common.command.PublicReferralCommand.HoldReferral;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.files.FileRow;
+import org.candour.application.messaging.mail.MailFailure;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.pathway.Referrer;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.text.FormattedAnswer;
+import org.candour.web.common.Page;
+import org.candour.web.common.PublicFrame;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.rendering.TemplateRenderer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A referral without an account")
+class PublicReferralTest {
+  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+  private static InstallationFixture installation;
+  private final ReferralDesk desk = new ReferralDesk(installation);
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.create();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  private static String html(Response response) {
+    return (String) PublicFrame.render(response, "Northshire", TEMPLATES::render).getEntity();
+  }
+
+  private String sendPage(FormData data, IncomingFile... files) {
+    return html(
+        desk.flow(data).send(ReferralFileStore.Uploads.of(List.of(files)), Optional::empty, true));
+  }
+
+  private static String refusal(Outcome<?> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+    return ((Outcome.Refused<?>) outcome).reasons().toString();
+  }
+
+  private static String notes(CaseView view) {
+    return SharedNote.in(view).stream().map(SharedNote::text).collect(Collectors.joining());
+  }
+
+  private List<FileView> files(CaseView view) {
+    return desk.attachments
+        .list(desk.user("mo"), new AttachmentTarget.InCase(view.reference()))
+        .orElseThrow()
+        .files();
+  }
+
+  @Test
+  void becomes_a_case_as_of_its_receipt_although_the_form_and_policy_have_changed()
+      throws IOException {
+    String referral = desk.sent("A fall.");
+    desk.waitDays(3);
+    desk.turn(false);
+    desk.changePolicy("what-happened", "concerns");
+    assertThat(desk.orphans()).as("file maintenance leaves its file").isEmpty();
+
+    CaseView view = desk.accept(referral);
+
+    ReviewStatus review = view.assessment().reviews().get(0);
+    assertThat(review.opened()).isEqualTo(new AtInstant(ReferralDesk.START));
+    assertThat(review.version()).isEqualTo(1);
+    assertThat(view.referrerName(review)).isEqualTo("Larch House");
+    assertThat(CaseSubject.of(view.assessment().facts()).label())
+        .isEqualTo("Nia Alder and Oli Alder");
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    desk.attachments
+        .openChecked(desk.user("mo"), files(view).get(0))
+        .orElseThrow()
+        .writeTo(content);
+    assertThat(content.toString(StandardCharsets.UTF_8)).isEqualTo("Her notes.");
+    assertThat(desk.view("mo", referral).sent()).as("the case has the only copy").isEmpty();
+  }
+
+  @Test
+  void loses_no_answer_to_a_policy_change_on_the_same_day() {
+    String referral = desk.sent("A fall.");
+    desk.changePolicy("what-happened", "concerns");
+
+    assertThat(sendPage(desk.answers("A scald.")))
+        .contains("Our policy changed", "A scald.", "Nia Alder", "name=\"policy\" value=\"2\"");
+    CaseView view = desk.accept(referral);
+    assertThat(view.assessment().reviews()).hasSize(1);
+    assertThat(notes(view)).contains("What happened?: A fall.");
+  }
+
+  @Test
+  void is_added_whole_to_an_existing_case_of_which_the_referrer_learns_nothing() {
+    FormData second = desk.answers("z".repeat(FieldKind.LONGEST_NARRATIVE));
+    String checkPage = html(desk.flow(second).check());
+    CaseView first = desk.accept(desk.sent("A fall."));
+    assertThat(html(desk.flow(second).check())).contains("Check your answers").isEqualTo(checkPage);
+    String referral = done(desk.send(second, file("More.txt", "More."))).reference();
+
+    assertThat(refusal(desk.execute("mo", new AddReferralToCase(referral, "X-1"))))
+        .contains("a case that you can open");
+    CaseView view =
+        desk.caseOf(desk.execute("mo", new AddReferralToCase(referral, first.reference())));
+
+    assertThat(view.assessment().reviews()).hasSize(1);
+    assertThat(notes(view)).contains("Jo Penn", "also a subject");
+    assertThat(notes(view).replaceAll("[^z]", "")).hasSize(FieldKind.LONGEST_NARRATIVE);
+    assertThat(files(view)).hasSize(2);
+    assertThat(desk.mail())
+        .filteredOn(mail -> mail.subject().contains("outcome"))
+        .hasSize(2)
+        .extracting(RenderedMail::opening)
+        .satisfies(texts -> assertThat(Set.copyOf(texts)).hasSize(1));
+  }
+
+  @Test
+  void follows_the_policy_on_who_may_refer() {
+    String earlier = desk.sent("A fall.");
+    desk.changePolicy("      facts: [", "      by: police\n      facts: [");
+
+    assertThat(html(desk.flow(FormData.empty()).show()))
+        .contains("call 999", "Northshire Police")
+        .doesNotContain("Northshire Council", "Another organisation");
+    assertThat(refusal(desk.send(desk.answers("A scald."))))
+        .contains("must come from Northshire Police");
+    assertThat(refusal(desk.execute("mo", new AcceptReferral(earlier, Optional.empty()))))
+        .contains("must come from");
+    done(desk.execute("mo", new AcceptReferral(earlier, Optional.of("police"))));
+  }
+
+  @Test
+  void is_not_offered_for_a_review_that_only_a_post_holder_may_refer() {
+    desk.changePolicy("      facts: [", "      by: director\n      facts: [");
+    assertThat(desk.form.form(desk.id).orElseThrow().types()).isEmpty();
+    assertThat(refusal(desk.send(desk.answers("A fall.").with("agency", "council"))))
+        .contains("does not offer");
+  }
+
+  @Test
+  void keeps_what_was_typed_and_stores_nothing_when_it_is_refused() {
+    FormData answers = desk.answers("A fall.");
+    assertThat(sendPage(answers.with(Referrer.EMAIL, "jo@larch").with(Referrer.ORGANISATION, "")))
+        .contains("in the correct format", "Enter the name of the organisation", "A fall.");
+    assertThat(sendPage(answers.with("fact-born", LocalDate.of(2030, 1, 1))))
+        .contains("in the future", "A fall.");
+    assertThat(sendPage(answers, file("Good.txt", "Fine."), file("Empty.txt", "")))
+        .contains("is empty", "Check your answers", "A fall.");
+    assertThat(
+            sendPage(
+                answers,
+                Stream.generate(() -> file("A.txt", "A.")).limit(6).toArray(IncomingFile[]::new)))
+        .contains("up to 5 files");
+    Response limited =
+        desk.flow(answers).send(Optional::empty, () -> Optional.of(Duration.ofSeconds(150)), true);
+    assertThat(limited.getStatus()).isEqualTo(429);
+    assertThat(html(limited)).contains("try again in 3 minutes", "A fall.");
+
+    PublicReferralFlow opened = desk.flow(answers);
+    desk.turn(false);
+    assertThat(html(opened.send(Optional::empty, Optional::empty, true)))
+        .contains("not taking referrals", "A fall.");
+    assertThat(html(PublicReferralFlow.closed(answers))).contains("has not been sent", "A fall.");
+    assertThat(List.of(desk.id, "nowhere", "Not an id"))
+        .allMatch(id -> desk.form.form(id).isEmpty());
+    assertThat(desk.count(Filter.WAITING)).isZero();
+    assertThat(desk.orphans()).isEmpty();
+  }
+
+  @Test
+  void is_stored_once_and_accepted_once_when_two_arrive_together() throws Exception {
+    List<String> references = together(() -> desk.sent("A fall."), () -> desk.sent("A fall."));
+    assertThat(references).containsOnly(references.get(0));
+    assertThat(desk.orphans()).isEmpty();
+    assertThat(desk.mail()).hasSize(1);
+
+    AcceptReferral accept = new AcceptReferral(references.get(0), Optional.empty());
+    assertThat(together(() -> desk.execute("mo", accept), () -> desk.execute("sam", accept)))
+        .filteredOn(outcome -> !(outcome instanceof Outcome.Done))
+        .singleElement()
+        .satisfies(second -> assertThat(refusal(second)).contains("has already accepted"));
+    assertThat(sendPage(desk.answers("A fall."), file("Notes.txt", "Her notes.")))
+        .contains(references.get(0), "sent more than once");
+    assertThat(desk.accept(desk.sent("Another.")).reference()).endsWith("-0002");
+  }
+
+  private static <T> List<T> together(Callable<T> first, Callable<T> second) throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(2);
+    try {
+      List<Future<T>> results = threads.invokeAll(List.of(first, second));
+      return List.of(results.get(0).get(), results.get(1).get());
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  @Test
+  void has_a_receipt_that_repeats_nothing_and_waits_for_the_mail_server() {
+    String referral = desk.sent("A fall.");
+    desk.outbox.markFailed(desk.outbox.next(desk.partnership).orElseThrow(), MailFailure.AWAY);
+    assertThat(desk.view("mo", referral).unreached()).isTrue();
+    desk.waitDays(1);
+
+    List<RenderedMail> mail = desk.mail();
+
+    assertThat(mail)
+        .extracting(RenderedMail::address)
+        .containsExactlyInAnyOrder(desk.address, "sam@example.org");
+    assertThat(mail.toString())
+        .contains(referral, "Accept or decline")
+        .doesNotContain("Penn", "Larch", "Alder", "A fall", "Notes.txt", "Appraisal");
+    assertThat(desk.view("mo", referral).unreached()).isFalse();
+  }
+
+  @Test
+  void is_still_taken_once_its_address_has_had_five_receipts() {
+    for (int number = 1; number <= 6; number++) {
+      FormData answers =
+          desk.answers("A fall.")
+              .with(Referrer.EMAIL, desk.address.replace("@", "+" + number + "@"));
+      assertThat(done(desk.send(answers)).emailed()).isEqualTo(number <= 5);
+    }
+    assertThat(desk.mail()).hasSize(5);
+    assertThat(desk.count(Filter.WAITING)).isEqualTo(6);
+  }
+
+  @Test
+  @Tag("long")
+  void has_limits_on_the_size_of_a_file_and_on_how_many_can_wait() {
+    assertThat(sendPage(desk.answers("A fall."), file("Big.txt", "a".repeat(11 << 20))))
+        .contains("is larger than 10");
+    IntStream.range(0, 1_000).forEach(number -> desk.send(desk.answers("Fall " + number)));
+    assertThat(desk.count(Filter.WAITING)).isEqualTo(200);
+    assertThat(sendPage(desk.answers("A scald.")))
+        .contains("cannot take your referral", "A scald.");
+    desk.waitDays(1);
+    assertThat(desk.mail()).as("five receipts, and one email to the business unit").hasSize(6);
+  }
+
+  @Test
+  void is_open_to_the_scrutineer_once_declined_and_never_to_a_member() {
+    String referral = desk.sent("A fall.");
+    assertThat(desk.view("eve", referral).sent()).isEmpty();
+    assertThat(desk.execute("eve", new DeclineReferral(referral, "No.")))
+        .isInstanceOf(Outcome.NotFound.class);
+    assertThat(desk.casework.referralInbox().turn(desk.user("dee"), false, CommandOptions.now()))
+        .isInstanceOf(Outcome.NotFound.class);
+    assertThat(refusal(desk.execute("mo", new DeclineReferral(referral, " "))))
+        .contains("Enter the reason");
+
+    done(desk.execute("mo", new DeclineReferral(referral, "Another area.")));
+
+    PublicReferralView view = desk.view("eve", referral);
+    assertThat(
+            TEMPLATES.render(
+                "cases/referral/received.vm",
+                Map.of(
+                    "page",
+                    Page.plain("Referral"),
+                    "csrf",
+                    Page.NO_FORM,
+                    "view",
+                    new ReceivedReferralPage(view, List.of(), true))))
+        .contains("Declined by Mo", "Another area.", "A fall.", "Notes.txt")
+        .doesNotContain("<form");
+    assertThat(desk.casework.referralInbox().view(desk.user("dee"), referral)).isEmpty();
+    assertThat(desk.mail().toString()).contains("declined").doesNotContain("Another area");
+  }
+
+  @Test
+  void that_was_declined_is_found_held_and_erased() {
+    String referral = desk.sent("A fall.");
+    EraseReferral erase = new EraseReferral(referral, "Its period has ended.");
+    assertThat(refusal(desk.execute("mo", erase))).contains("Accept or decline");
+    FileView file =
+        done(desk.execute("mo", new DeclineReferral(referral, "Another area."))).files().get(0);
+    assertThat(recordsAbout("Oli Alder")).containsExactly("referral:" + referral);
+    desk.waitDays(183);
+    assertThat(desk.count(Filter.DUE)).isZero();
+    desk.waitDays(1);
+    assertThat(desk.count(Filter.DUE)).isOne();
+
+    done(desk.execute("mo", new HoldReferral(referral, true, "An inquest.")));
+    assertThat(desk.count(Filter.DUE)).isZero();
+    assertThat(refusal(desk.execute("mo", erase))).contains("legal hold");
+    done(desk.execute("mo", new HoldReferral(referral, false, "It has ended.")));
+    assertThat(done(desk.execute("mo", erase)).reason()).isEmpty();
+
+    assertThat(recordsAbout("Oli Alder")).isEmpty();
+    assertThat(desk.attachments.openChecked(desk.user("mo"), file)).isEmpty();
+    assertThat(desk.orphans()).extracting(FileRow::id).containsExactly(file.id());
+    assertThat(desk.count(Filter.DECLINED)).isOne();
+    PeopleHistory history =
+        desk.casework.auditTrail().ofPartnership(desk.user("eve")).orElseThrow();
+    assertThat(history.entries().stream().map(entry -> history.entryFormatter().of(entry).title()))
+        .contains(
+            "Public referral form turned on",
+            "Public referral declined: " + referral,
+            "Public referral erased: " + referral);
+  }
+
+  private List<String> recordsAbout(String name) {
+    return desk
+        .casework
+        .subjectAccess()
+        .search(desk.user("mo"), new PersonQuery(List.of(name), Optional.empty()), 1)
+        .orElseThrow()
+        .results()
+        .rows()
+        .stream()
+        .map(result -> result.id().text())
+        .toList();
+  }
+
+  @Test
+  void forgets_the_address_when_its_case_has_an_erasure() {
+    CaseView view = desk.accept(desk.sent("A fall."));
+    var erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(3, Referrer.EMAIL)), "They asked.");
+    done(
+        desk.casework
+            .cases()
+            .execute(desk.user("mo"), view.reference(), erase, CommandOptions.now()));
+    assertThat(desk.mail()).extracting(RenderedMail::address).doesNotContain(desk.address);
+  }
+
+  @Test
+  void can_be_entered_for_an_unlisted_organisation_by_the_business_unit_only() {
+    Caller manager = desk.casework.partnerships().caller(desk.user("mo")).orElseThrow();
+    ReferralForm form =
+        ReferralForm.of(
+            manager.framework().pathway("appraisal").orElseThrow(),
+            manager,
+            desk.answers("A fall."));
+    assertThat(form.errors()).isEmpty();
+
+    CaseView view =
+        done(desk.casework.cases().refer(manager.user(), form.command(), CommandOptions.now()));
+
+    assertThat(view.formatter().of(view.history().get(2)).answers())
+        .contains(new FormattedAnswer("Referrer’s name", "Jo Penn"));
+    assertThat(Addressee.all(view))
+        .extracting(Addressee::title)
+        .containsExactly("Reply to the referral from Larch House");
+    assertThat(desk.casework.cases().refer(desk.user("dee"), form.command(), CommandOptions.now()))
+        .isInstanceOf(Outcome.Refused.class);
+  }
+}

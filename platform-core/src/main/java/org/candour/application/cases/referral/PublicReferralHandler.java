@@ -1,0 +1,157 @@
+package org.candour.application.cases.referral;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseService;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.admin.SandboxId;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.PublicReferralNotifier;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.PublicReferralEvent;
+import org.candour.domain.journal.PublicReferralEvent.Handling;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Proposal;
+
+/**
+ * Handles the business unit's commands on public referrals. Each appends to the partnership's
+ * journal as it was before the referral was read. Of two at once, one therefore has a write
+ * conflict, and sees the other's decision when it is retried.
+ */
+final class PublicReferralHandler {
+  private final CommandContext context;
+  private final CaseService cases;
+  private final PartnershipData.StoredJournal journal;
+  private final PublicReferralRepository referrals;
+
+  PublicReferralHandler(CommandContext context, CaseService cases) {
+    this.context = context;
+    this.cases = cases;
+    this.journal = PartnershipJournal.of(context.request()).journal();
+    this.referrals = context.tx().repository(PublicReferralRepository.class);
+  }
+
+  void turn(boolean on) {
+    if (on && SandboxId.isSandbox(context.partnership())) {
+      throw refusal("A practice area cannot have a public form.");
+    }
+    if (on != OpenReferralForm.isOn(context.partnership(), context.data())) {
+      append(new PublicReferralEvent.ReferralFormSwitched(on));
+    }
+  }
+
+  void handle(PublicReferralCommand.OnReferral command) {
+    PublicReferralView view =
+        new PublicReferralReader(context.request())
+            .view(command.referral())
+            .orElseThrow(() -> RollbackException.notFound("referral"));
+    if (command instanceof PublicReferralCommand.HoldReferral hold) {
+      hold(declined(view), hold);
+    } else if (command instanceof PublicReferralCommand.EraseReferral erase) {
+      erase(declined(view), erase);
+    } else {
+      requireWaiting(view.item());
+      decide(view, command);
+      new PublicReferralNotifier(MailEnqueuer.of(context.request()))
+          .decided(command.referral(), context.person());
+    }
+  }
+
+  private void decide(PublicReferralView view, PublicReferralCommand.OnReferral command) {
+    String reference = command.referral();
+    if (command instanceof PublicReferralCommand.DeclineReferral decline) {
+      // The reason may name people, so it is kept and erased with the referral.
+      append(new PublicReferralEvent.PublicReferralHandled(reference, Handling.DECLINED, Map.of()));
+      referrals.decline(
+          context.partnership(),
+          reference,
+          decided(Optional.empty()),
+          requireReason(decline.reason()));
+      return;
+    }
+    append(new PublicReferralEvent.PublicReferralHandled(reference, Handling.ACCEPTED, Map.of()));
+    var transfer = new ReferralTransfer(context, view.item(), view.sent().orElseThrow());
+    String caseId =
+        command instanceof PublicReferralCommand.AddReferralToCase add
+            ? transfer.toExistingCase(add.caseReference())
+            : transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
+    referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));
+  }
+
+  private PublicReferralRow.Decided decided(Optional<String> caseId) {
+    return new PublicReferralRow.Decided(context.person(), context.now(), caseId);
+  }
+
+  private static void requireWaiting(ReferralInbox.Item item) {
+    if (item.row().state() != PublicReferralRow.State.WAITING) {
+      throw refusal(
+          item.decidedBy().orElseThrow()
+              + " has already "
+              + (item.row().state() == PublicReferralRow.State.ACCEPTED ? "accepted" : "declined")
+              + " this referral. Your decision was not recorded.");
+    }
+  }
+
+  private static PublicReferralRow declined(PublicReferralView view) {
+    return switch (view.item().row().state()) {
+      case DECLINED -> view.item().row();
+      case WAITING -> throw refusal("Accept or decline this referral first.");
+      case ACCEPTED -> throw refusal("This referral is part of a case. Do this under Manage case.");
+      case ERASED -> throw refusal("This referral has already been erased.");
+    };
+  }
+
+  private void hold(PublicReferralRow row, PublicReferralCommand.HoldReferral hold) {
+    if (row.held() == hold.held()) {
+      throw refusal(
+          row.held()
+              ? "This referral is already under a legal hold."
+              : "This referral is not under a legal hold.");
+    }
+    appendWithReason(row, hold.held() ? Handling.HOLD_PLACED : Handling.HOLD_LIFTED, hold.reason());
+    referrals.hold(context.partnership(), row.reference(), hold.held());
+  }
+
+  private void erase(PublicReferralRow row, PublicReferralCommand.EraseReferral erase) {
+    if (row.held()) {
+      throw refusal("This referral is under a legal hold. Lift the hold before you erase it.");
+    }
+    appendWithReason(row, Handling.ERASED, erase.reason());
+    referrals.erase(context.partnership(), row.reference());
+  }
+
+  private void appendWithReason(PublicReferralRow row, Handling handling, String reason) {
+    append(
+        new PublicReferralEvent.PublicReferralHandled(
+            row.reference(),
+            handling,
+            Map.of(PublicReferralEvent.REASON, new Value.Text(requireReason(reason)))));
+  }
+
+  private void append(PublicReferralEvent event) {
+    Proposal proposal =
+        new CommandContext(context.request(), context.options().forFollowUp())
+            .proposal(List.of(event));
+    PartnershipJournal.of(context.request())
+        .append(journal, proposal, false, context.caller().framework());
+  }
+
+  private static String requireReason(String reason) {
+    if (reason.isBlank()) {
+      throw RollbackException.refused(
+          Reason.input(PublicReferralEvent.REASON, "Enter the reason."));
+    }
+    return reason;
+  }
+
+  private static RollbackException refusal(String message) {
+    return RollbackException.refused(Reason.integrity("referral", message));
+  }
+}

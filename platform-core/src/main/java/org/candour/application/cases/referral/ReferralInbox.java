@@ -1,0 +1,46 @@
+package org.candour.application.cases.referral;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.referral.PublicReferralRow;
+
+/**
+ * One page of a partnership's public referrals. It holds nothing that a referrer typed.
+ *
+ * @param on whether the public form is on
+ */
+public record ReferralInbox(Caller caller, boolean on, Filter filter, ListRows.Page<Item> items) {
+  /** Which referrals to list. */
+  public enum Filter {
+    WAITING,
+    ACCEPTED,
+    /** Includes those that have since been erased. */
+    DECLINED,
+    /** Past their retention period, and not on hold. */
+    DUE,
+    HELD;
+
+    public String code() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static Optional<Filter> of(String code) {
+      return Arrays.stream(values()).filter(filter -> filter.code().equals(code)).findFirst();
+    }
+  }
+
+  /**
+   * A referral in the list.
+   *
+   * @param keptUntil the last day of a declined referral's retention period, if the policy sets one
+   */
+  public record Item(
+      PublicReferralRow row,
+      String typeName,
+      Optional<String> decidedBy,
+      Optional<LocalDate> keptUntil) {}
+}

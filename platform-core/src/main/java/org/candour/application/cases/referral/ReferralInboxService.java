@@ -1,0 +1,103 @@
+package org.candour.application.cases.referral;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.referral.PublicReferralRow;
+
+/**
+ * Lets the business unit deal with public referrals, and the scrutineer read those that were
+ * declined.
+ */
+public record ReferralInboxService(CommandRunner runner, QueryRunner queries, CaseService cases) {
+  /** Erasing from the partnership's journal deletes the stored replies of this topic. */
+  private static final String TOPIC = "people";
+
+  /** Returns the referrals that the caller has to decide, oldest first. */
+  public static List<PublicReferralRow> waiting(RequestContext request) {
+    return request.caller().canManageCases()
+        ? new PublicReferralReader(request).inStates(PublicReferralRow.State.WAITING)
+        : List.of();
+  }
+
+  public Optional<ReferralInbox> list(TenantUser user, ReferralInbox.Filter filter, int page) {
+    return queries.find(
+        user, ReadKind.CASE, request -> reader(request).map(reader -> reader.inbox(filter, page)));
+  }
+
+  public long count(TenantUser user, ReferralInbox.Filter filter) {
+    return list(user, filter, 1).map(inbox -> inbox.items().total()).orElse(0L);
+  }
+
+  /** Returns a referral, and records that in the partnership's access log. */
+  public Optional<PublicReferralView> view(TenantUser user, String reference) {
+    return queries.find(user, ReadKind.PAPER, request -> viewAndLog(request, reference));
+  }
+
+  private static Optional<PublicReferralView> viewAndLog(RequestContext request, String reference) {
+    Optional<PublicReferralView> view = reader(request).flatMap(reader -> reader.view(reference));
+    if (view.isPresent()) {
+      request
+          .accessLog()
+          .logPaper(
+              request.caller(),
+              "Public referral " + reference,
+              false,
+              Ids.ofPartnership(request.partnership()));
+    }
+    return view;
+  }
+
+  private static Optional<PublicReferralReader> reader(RequestContext request) {
+    return request.caller().canSeePublicReferrals()
+        ? Optional.of(new PublicReferralReader(request))
+        : Optional.empty();
+  }
+
+  /** Turns the public form on or off. Referrals that are waiting can still be decided. */
+  public Outcome<ReferralInbox> turn(TenantUser user, boolean on, CommandOptions options) {
+    return runner.onPartnership(
+        user,
+        TOPIC,
+        new PublicReferralCommand.SwitchReferralForm(on),
+        options,
+        context -> {
+          handler(context).turn(on);
+          return new PublicReferralReader(context.reloaded().request())
+              .inbox(ReferralInbox.Filter.WAITING, 1);
+        },
+        () -> list(user, ReferralInbox.Filter.WAITING, 1));
+  }
+
+  public Outcome<PublicReferralView> execute(
+      TenantUser user, PublicReferralCommand.OnReferral command, CommandOptions options) {
+    return runner.onPartnership(
+        user,
+        TOPIC,
+        command,
+        options,
+        context -> {
+          handler(context).handle(command);
+          return viewAndLog(context.request(), command.referral()).orElseThrow();
+        },
+        () -> view(user, command.referral()));
+  }
+
+  private PublicReferralHandler handler(CommandContext context) {
+    if (!context.caller().canManageCases()) {
+      throw RollbackException.notFound("referral");
+    }
+    return new PublicReferralHandler(context, cases);
+  }
+}

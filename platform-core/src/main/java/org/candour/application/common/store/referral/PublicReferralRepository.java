@@ -1,0 +1,54 @@
+package org.candour.application.common.store.referral;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/** Stores referrals sent through the public form. */
+public interface PublicReferralRepository {
+  /**
+   * What is held of a waiting or declined referral.
+   *
+   * @param answers the serialised referral
+   * @param reason why it was declined; empty while it waits
+   */
+  record Content(ByteString answers, List<ReferralFile> files, String reason) {}
+
+  /**
+   * Adds a waiting referral. A fingerprint that is already stored is a write conflict.
+   *
+   * @param email empty if the referrer is to get no emails
+   */
+  void add(
+      PartnershipId partnership,
+      PublicReferralRow row,
+      Content content,
+      ByteString fingerprint,
+      Optional<String> email);
+
+  Optional<PublicReferralRow> find(PartnershipId partnership, String reference);
+
+  Optional<PublicReferralRow> withFingerprint(PartnershipId partnership, ByteString fingerprint);
+
+  /** Returns the referrals in a state, oldest first. */
+  List<PublicReferralRow> inState(PartnershipId partnership, PublicReferralRow.State state);
+
+  Optional<Content> content(PartnershipId partnership, String reference);
+
+  Optional<String> email(PartnershipId partnership, String reference);
+
+  /** Records that a case now has the referral's answers and files, and drops them here. */
+  void accept(PartnershipId partnership, String reference, PublicReferralRow.Decided decided);
+
+  void decline(
+      PartnershipId partnership,
+      String reference,
+      PublicReferralRow.Decided decided,
+      String reason);
+
+  void hold(PartnershipId partnership, String reference, boolean held);
+
+  /** Deletes all text, and the keys of the files, which file maintenance then removes. */
+  void erase(PartnershipId partnership, String reference);
+}

@@ -1,0 +1,146 @@
+package org.candour.application.messaging.mail;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Emails about a public referral. Nobody has verified the referrer's address, so they repeat
+ * nothing that was typed or chosen, not even a name. The outbox holds rows for users only, so the
+ * referrer's belong to a member of the business unit.
+ */
+public record PublicReferralNotifier(MailEnqueuer context) {
+  private static final String WAITING = "referrals/waiting";
+  private static final String RECEIPT = "receipt";
+  private static final String OUTCOME = "outcome";
+
+  /**
+   * Sends the receipt and tells the business unit. Referrals that arrive together share one email
+   * to it.
+   */
+  public void received(String reference, PersonId owner) {
+    context.enqueue(
+        authority().businessUnitMembers(), MailKind.YOURS, journalId(), WAITING, reference);
+    toReferrer(reference, owner, RECEIPT);
+  }
+
+  public void decided(String reference, PersonId by) {
+    toReferrer(reference, by, OUTCOME);
+  }
+
+  private void toReferrer(String reference, PersonId owner, String occurrence) {
+    if (referrals().email(context.partnership(), reference).isPresent()) {
+      OutboxRow row =
+          OutboxRow.of(
+              Ids.next(context.now()),
+              owner,
+              MailKind.REFERRAL.code(),
+              journalId(),
+              reference,
+              occurrence,
+              context.now());
+      context
+          .tx()
+          .repository(OutboxRepository.class)
+          .put(context.partnership(), List.of(row.unbatched(context.now())));
+    }
+  }
+
+  /** Whether the referrer gets no emails, or one of them has failed so far. */
+  public boolean isUnreached(String reference) {
+    List<OutboxRow> rows =
+        context
+            .tx()
+            .repository(OutboxRepository.class)
+            .about(context.partnership(), MailKind.REFERRAL.code(), journalId(), reference);
+    return referrals().email(context.partnership(), reference).isEmpty()
+        || rows.stream()
+            .anyMatch(row -> row.state() != OutboxRow.State.SENT && !row.failureCode().isEmpty());
+  }
+
+  static boolean isForReferrer(OutboxRow row) {
+    return MailKind.of(row.kind()) == MailKind.REFERRAL;
+  }
+
+  static boolean isForBusinessUnit(String about) {
+    return about.equals(WAITING);
+  }
+
+  /** Empty if nothing waits any more, or the recipient has left the business unit. */
+  Optional<MailItem> renderTask(OutboxRow row) {
+    if (!authority().isBusinessUnit(row.person())
+        || referrals().inState(context.partnership(), PublicReferralRow.State.WAITING).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        MailItem.of(
+            MailKind.YOURS,
+            "Action needed: Accept or decline a referral",
+            "A referral has arrived through the public form. Deadlines count from when it was received.",
+            MailItem.Link.to("Read the referral", "referrals")));
+  }
+
+  /** Empty if the address has been erased. */
+  Optional<RenderedMail> renderReply(OutboxRow row, Framework framework, MailSender sender) {
+    PublicReferralRow referral = referrals().find(context.partnership(), row.about()).orElseThrow();
+    boolean receipt = row.occurrence().equals(RECEIPT);
+    MailItem item =
+        MailItem.of(
+            MailKind.REFERRAL,
+            (receipt ? "We have received your referral (" : "The outcome of your referral (")
+                + referral.reference()
+                + ")",
+            receipt
+                ? "We received your referral on "
+                    + MailDates.full(LondonTime.dayOf(referral.received()))
+                    + ". We will read it and tell you whether we accept it."
+                : outcome(referral, sender),
+            MailItem.Link.to("About referrals to us"),
+            "If a child or adult is in danger now, call 999.",
+            "If you did not send a referral, you can ignore this email.");
+    return referrals()
+        .email(context.partnership(), referral.reference())
+        .map(
+            address ->
+                new RenderedMail(
+                    context.partnership(),
+                    row.mail(),
+                    row.person(),
+                    "colleague",
+                    address,
+                    framework.name(),
+                    sender,
+                    List.of(item),
+                    Stream.of(MailKind.REFERRAL.policyText(framework))
+                        .filter(text -> !text.isEmpty())
+                        .toList(),
+                    Optional.empty(),
+                    Optional.of("/public/" + context.partnership().value() + "/refer")));
+  }
+
+  /** The wording is the same for a new case and an existing one. */
+  private static String outcome(PublicReferralRow referral, MailSender sender) {
+    return referral.state() == PublicReferralRow.State.ACCEPTED
+        ? "We have accepted your referral for consideration. We will contact you if we need more information."
+        : "We have declined your referral. To hear why, please " + sender.contactPhrase() + ".";
+  }
+
+  private PublicReferralRepository referrals() {
+    return context.tx().repository(PublicReferralRepository.class);
+  }
+
+  private Authority authority() {
+    return Authority.at(context.now(), context.data().history(), context.data().appointments());
+  }
+
+  private String journalId() {
+    return Ids.ofPartnership(context.partnership());
+  }
+}

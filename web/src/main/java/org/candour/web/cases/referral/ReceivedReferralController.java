@@ -1,0 +1,156 @@
+package org.candour.web.cases.referral;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Set;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.ReferralInboxService;
+import org.candour.application.cases.referral.SentReferral;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.application.work.worklist.ListService;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows one public referral. The business unit decides on it here, and later holds or erases one
+ * that it declined.
+ */
+@Path("p/{partnership}/referrals/{referral}")
+@Controller
+@RequestScoped
+public class ReceivedReferralController extends AbstractController {
+  private static final Control<String> ACTION =
+      Control.choice(
+          "do",
+          List.of("accept", "add", "decline", "hold", "lift", "erase"),
+          "Select what to do with this referral");
+  private static final Control<String> AGENCY = Control.text("agency").map(ReferrerForm::agencyOf);
+  private static final Control<String> CASE =
+      Control.text("case", "The case reference", 80)
+          .required("Enter the case reference")
+          .onlyIf(data -> data.is("do", "add"));
+  private static final Control<String> REASON =
+      Control.narrative("reason", "The reason")
+          .required("Enter the reason")
+          .onlyIf(data -> Set.of("decline", "hold", "lift", "erase").contains(data.text("do")));
+  private static final Control<Boolean> CONFIRM =
+      Control.checkbox("confirm")
+          .required("Confirm that you understand that erasing cannot be undone")
+          .onlyIf(data -> data.is("do", "erase"));
+
+  @Inject ReferralInboxService inbox;
+  @Inject ListService listService;
+  @Inject CaseService caseService;
+  @Inject EmailAvailability email;
+
+  @PathParam("referral")
+  String referral = "";
+
+  @GET
+  public Response show(@QueryParam("done") @Nullable String done) {
+    PublicReferralView view = open();
+    String agency =
+        view.sent()
+            .map(sent -> sent.referral().agency())
+            .filter(id -> !id.isEmpty())
+            .orElse(ReferrerForm.UNLISTED.id());
+    return FormFlow.of(form -> page(view, done)).show(FormData.empty().with(AGENCY.name(), agency));
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response submit(FormData data) {
+    return FormFlow.of(form -> page(open(), null))
+        .controls(ACTION, AGENCY, CASE, REASON, CONFIRM, CommandOptionFields.OVERRIDE_REASON)
+        .submit(
+            data,
+            options -> inbox.execute(user(), command(data), options),
+            view -> confirmation(view, ACTION.get(data)));
+  }
+
+  private PublicReferralCommand.OnReferral command(FormData data) {
+    return switch (ACTION.get(data)) {
+      case "accept" -> new PublicReferralCommand.AcceptReferral(referral, AGENCY.find(data));
+      case "add" -> new PublicReferralCommand.AddReferralToCase(referral, CASE.get(data));
+      case "decline" -> new PublicReferralCommand.DeclineReferral(referral, REASON.get(data));
+      case "erase" -> new PublicReferralCommand.EraseReferral(referral, REASON.get(data));
+      default ->
+          new PublicReferralCommand.HoldReferral(referral, data.is("do", "hold"), REASON.get(data));
+    };
+  }
+
+  private Response confirmation(PublicReferralView view, String action) {
+    String here = ReferralUrls.referral(view.caller(), referral);
+    return switch (action) {
+      case "accept" ->
+          view.caseReference()
+              .flatMap(opened -> caseService.view(user(), opened))
+              .map(opened -> ReferralForm.confirmation(opened, FlashMessage.REFERRAL_ACCEPTED))
+              .orElseGet(() -> PageResponses.redirectTo(here, FlashMessage.REFERRAL_ACCEPTED));
+      case "add" ->
+          PageResponses.redirectTo(
+              view.caseReference().map(added -> CaseHeader.url(view.caller(), added)).orElse(here),
+              FlashMessage.REFERRAL_ADDED);
+      case "decline" -> PageResponses.redirectTo(here, FlashMessage.REFERRAL_DECLINED);
+      case "erase" -> PageResponses.redirectTo(here, FlashMessage.REFERRAL_ERASED);
+      default -> PageResponses.redirectTo(here, FlashMessage.RECORDED);
+    };
+  }
+
+  private PublicReferralView open() {
+    return inbox.view(user(), referral).orElseThrow(NotFoundException::new);
+  }
+
+  private FormPage page(PublicReferralView view, @Nullable String done) {
+    Caller caller = view.caller();
+    Page layout =
+        Page.of(caller, MenuSection.CASES, "Referral " + referral)
+            .withBreadcrumbs(Link.to(ReferralInboxPage.TITLE, ReferralUrls.inbox(caller)))
+            .withBanner(FlashMessage.textFor(done));
+    return new FormPage(
+        "cases/referral/received.vm",
+        layout,
+        new ReceivedReferralPage(
+            view, earlierCases(view), email.isEnabled(caller) && !view.unreached()));
+  }
+
+  private List<Link> earlierCases(PublicReferralView view) {
+    if (!view.canDecide()) {
+      return List.of();
+    }
+    SentReferral sent = view.sent().orElseThrow();
+    return listService.referredBefore(user(), sent.facts(), sent.relatives()).stream()
+        .map(
+            row ->
+                Link.to(
+                    row.reference() + ", referred on " + LondonTime.format(row.received().day()),
+                    CaseHeader.url(view.caller(), row.reference())))
+        .toList();
+  }
+}

@@ -1,0 +1,61 @@
+package org.candour.web.cases.referral;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.SentReferral;
+import org.candour.domain.form.Option;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+
+/**
+ * View model of one public referral, with the decision on it or its disposal.
+ *
+ * @param earlier the cases that seem to concern the same person or family
+ * @param emailed whether the referrer will be emailed the outcome
+ */
+public record ReceivedReferralPage(
+    PublicReferralView referral, List<Link> earlier, boolean emailed) {
+  public ReferralInboxPage.Row summary() {
+    return ReferralInboxPage.Row.of(referral.item(), referral.caller());
+  }
+
+  public List<SentReferral.Part> parts() {
+    return referral.sent().map(SentReferral::parts).orElse(List.of());
+  }
+
+  /** A file that has not passed the virus check has no link. */
+  public List<Link> files() {
+    return referral.files().stream()
+        .map(
+            file ->
+                Link.to(
+                    file.name() + " (" + file.size() + ")",
+                    file.state() == FileView.State.OPENS
+                        ? summary().href() + Urls.of("files", file.id())
+                        : ""))
+        .toList();
+  }
+
+  public String caseHref() {
+    return referral
+        .caseReference()
+        .map(reference -> CaseHeader.url(referral.caller(), reference))
+        .orElse("");
+  }
+
+  public String keptUntil() {
+    return referral.item().keptUntil().map(LondonTime::format).orElse("");
+  }
+
+  public List<Option> agencies() {
+    return Stream.concat(
+            referral.caller().framework().agencies().values().stream()
+                .map(agency -> new Option(agency.id(), agency.name())),
+            Stream.of(ReferrerForm.UNLISTED))
+        .toList();
+  }
+}

@@ -1,0 +1,87 @@
+package org.candour.web.cases.referral;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.referral.ReferralInbox;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.Pager;
+
+/** View model of the list of public referrals, with the switch for the form. */
+public record ReferralInboxPage(
+    String action,
+    boolean on,
+    boolean canSwitch,
+    String formHref,
+    List<Link> tabs,
+    List<Row> rows,
+    Pager pager) {
+  static final String TITLE = "Public referrals";
+
+  /** One referral. */
+  public record Row(String reference, String href, String type, String received, String status) {
+    static Row of(ReferralInbox.Item item, Caller caller) {
+      PublicReferralRow row = item.row();
+      String decided =
+          row.decided()
+              .map(
+                  when ->
+                      " by "
+                          + item.decidedBy().orElseThrow()
+                          + " on "
+                          + LondonTime.format(LondonTime.dayOf(when.at())))
+              .orElse("");
+      String status =
+          switch (row.state()) {
+            case WAITING -> "Waiting for a decision";
+            case ACCEPTED -> "Accepted" + decided;
+            case DECLINED -> "Declined" + decided + (row.held() ? ", and under a legal hold" : "");
+            case ERASED -> "Declined" + decided + ", and since erased";
+          };
+      return new Row(
+          row.reference(),
+          ReferralUrls.referral(caller, row.reference()),
+          item.typeName(),
+          LondonTime.format(row.received()),
+          status);
+    }
+  }
+
+  static ReferralInboxPage of(ReferralInbox inbox) {
+    Caller caller = inbox.caller();
+    String url = ReferralUrls.inbox(caller);
+    // The other lists are reached from the retention page.
+    List<Link> tabs =
+        Stream.of(
+                ReferralInbox.Filter.WAITING,
+                ReferralInbox.Filter.ACCEPTED,
+                ReferralInbox.Filter.DECLINED,
+                inbox.filter())
+            .distinct()
+            .map(
+                filter ->
+                    new Link(
+                        label(filter), url + "?show=" + filter.code(), filter == inbox.filter()))
+            .toList();
+    return new ReferralInboxPage(
+        url,
+        inbox.on(),
+        caller.canChangeCases(),
+        ReferralUrls.publicForm(caller.user().partnership().value()),
+        tabs,
+        inbox.items().rows().stream().map(item -> Row.of(item, caller)).toList(),
+        Pager.of(inbox.items(), url + "?show=" + inbox.filter().code() + "&page="));
+  }
+
+  private static String label(ReferralInbox.Filter filter) {
+    return switch (filter) {
+      case WAITING -> "Waiting";
+      case ACCEPTED -> "Accepted";
+      case DECLINED -> "Declined";
+      case DUE -> "Due for disposal";
+      case HELD -> "Legal holds";
+    };
+  }
+}

@@ -1,0 +1,142 @@
+package org.candour.web.cases.referral;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.cases.PublicReferralRules;
+import org.candour.engine.cases.ReferralValidator;
+import org.candour.engine.people.WorkEmailAddress;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+
+/**
+ * The part of a referral that says who is making it.
+ *
+ * @param user empty on the public form
+ */
+record ReferrerForm(
+    Framework framework, ReviewType type, Optional<Caller> user, FormData formData) {
+  /** The option for an organisation that is not listed. No agency's id has an underscore. */
+  static final Option UNLISTED =
+      new Option("_unlisted", "Another organisation, such as a care home");
+
+  private boolean onBehalf() {
+    return user.filter(Caller::canActForOthers).isPresent();
+  }
+
+  private boolean allowsUnlisted() {
+    return user.isEmpty() ? type.referral().by().isEmpty() : onBehalf();
+  }
+
+  /**
+   * A user refers for their own agency, the business unit for any, and a visitor for one that the
+   * policy allows.
+   */
+  private List<Agency> agencies() {
+    return user.map(
+            caller ->
+                framework.agencies().values().stream()
+                    .filter(agency -> caller.canActFor(agency.id()))
+                    .toList())
+        .orElseGet(() -> new PublicReferralRules(framework).agencies(type));
+  }
+
+  ReferralPage.ReferrerSection section() {
+    List<Option> options = new ArrayList<>();
+    agencies().forEach(agency -> options.add(new Option(agency.id(), agency.name())));
+    if (allowsUnlisted()) {
+      options.add(UNLISTED);
+    }
+    String chosen = chosen();
+    return new ReferralPage.ReferrerSection(
+        options.stream()
+            .map(
+                option ->
+                    new Question.Pick(option.id(), option.label(), option.id().equals(chosen)))
+            .toList(),
+        user.isEmpty(),
+        onBehalf());
+  }
+
+  /** Defaults to the only agency that a user can refer for. */
+  private String chosen() {
+    String sent = formData.text("agency");
+    return sent.isEmpty() && user.isPresent() && !onBehalf() && agencies().size() == 1
+        ? agencies().get(0).id()
+        : sent;
+  }
+
+  String agency() {
+    return agencyOf(chosen());
+  }
+
+  static String agencyOf(String option) {
+    return option.equals(UNLISTED.id()) ? Appointment.NO_AGENCY : option;
+  }
+
+  Map<String, Value> details() {
+    Map<String, Value> details = new LinkedHashMap<>();
+    for (Field field : Referrer.FIELDS) {
+      String typed = formData.text(field.id());
+      if (!typed.isEmpty()) {
+        details.put(
+            field.id(),
+            new Value.Text(
+                field.id().equals(Referrer.EMAIL) ? WorkEmailAddress.extract(typed) : typed));
+      }
+    }
+    return details;
+  }
+
+  List<FieldError> errors() {
+    List<Reason> reasons = new ArrayList<>();
+    if (allowsUnlisted() && chosen().equals(UNLISTED.id())) {
+      Referrer.missingOrganisation(details()).ifPresent(reasons::add);
+    } else if (!isKnown(chosen())) {
+      reasons.add(Reason.input("agency", "Select the agency making the referral"));
+    }
+    if (user.isEmpty()) {
+      reasons.addAll(Referrer.missing(details()));
+    }
+    reasons.addAll(ReferralValidator.referrerErrors(details()));
+    return reasons.stream()
+        .map(reason -> FieldError.of(reason, reason.field().orElse("")))
+        .toList();
+  }
+
+  /**
+   * The engine tells a user why they cannot refer for another agency. A visitor must not learn that
+   * it exists.
+   */
+  private boolean isKnown(String id) {
+    return user.isPresent()
+        ? framework.agencies().containsKey(id)
+        : agencies().stream().anyMatch(agency -> agency.id().equals(id));
+  }
+
+  List<AnswerLine> summary() {
+    List<AnswerLine> lines = new ArrayList<>();
+    Optional.ofNullable(framework.agencies().get(agency()))
+        .ifPresent(agency -> lines.add(new AnswerLine("Referred by", agency.name())));
+    Map<String, Value> details = details();
+    lines.addAll(
+        AnswerLine.of(
+            Referrer.FIELDS.stream().filter(field -> details.containsKey(field.id())).toList(),
+            details));
+    return lines;
+  }
+}
