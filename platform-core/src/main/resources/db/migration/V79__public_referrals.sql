@@ -18,7 +18,8 @@ create table public_referral (
   unique key public_referral_once (partnership, fingerprint),
   key public_referral_state (partnership, state),
   constraint public_referral_partnership foreign key (partnership) references partnership (partnership),
-  constraint public_referral_case foreign key (partnership, case_id) references subject (partnership, id)
+  constraint public_referral_framework foreign key (partnership, framework) references framework (partnership, version),
+  key public_referral_case (partnership, case_id)
 ) engine = InnoDB default character set ascii collate ascii_bin;
 
 -- A file of a referral that is waiting or was declined.

@@ -111,6 +111,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
   /** Makes a referral as part of another command. */
   public CommandRunner.Written<CaseView> create(
       CommandContext context, ReferralCommand.Refer command) {
+    ReferrerEmailCheck.require(command.answers());
     CaseCommandHandler.UpdatedCase created =
         followedUp(context, new CaseCommandHandler(context).refer(command));
     return new CommandRunner.Written<>(

@@ -25,6 +25,7 @@ public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJo
   }
 
   private List<JournalEvent> opened(ReviewCommand.OpenReview openReview) {
+    ReferrerEmailCheck.require(openReview.answers());
     List<JournalEvent> events = new ArrayList<>();
     if (!openReview.facts().isEmpty()) {
       events.add(new ReviewEvent.FactsRecorded(openReview.facts()));

@@ -72,4 +72,12 @@ public final class Referrer {
         ? Optional.empty()
         : Optional.of(Reason.input(ORGANISATION, "Enter the name of the organisation."));
   }
+
+  /** Checks that each detail is a line of text. */
+  public static List<Reason> validate(Map<String, Value> answers) {
+    return FIELDS.stream()
+        .flatMap(
+            field -> Optional.ofNullable(answers.get(field.id())).flatMap(field::validate).stream())
+        .toList();
+  }
 }

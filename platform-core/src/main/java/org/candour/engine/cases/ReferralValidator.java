@@ -1,17 +1,13 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
@@ -23,7 +19,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Gaps;
-import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -71,26 +66,12 @@ public final class ReferralValidator {
 
   private static void validateReferrer(
       ReviewOpened opened, CaseContext context, ValidationResult result) {
-    result.addViolation(referrerErrors(opened.answers()));
+    result.addViolation(Referrer.validate(opened.answers()));
     if (!opened.agency().isEmpty() || !context.isBusinessUnit()) {
       validateAgency(opened.agency(), context, result);
     } else {
       result.addViolation(Referrer.missingOrganisation(opened.answers()));
     }
-  }
-
-  /** Checks those details of the referrer that are given. */
-  public static List<Reason> referrerErrors(Map<String, Value> answers) {
-    List<Reason> reasons = new ArrayList<>();
-    for (Field field : Referrer.FIELDS) {
-      Optional.ofNullable(answers.get(field.id())).flatMap(field::validate).ifPresent(reasons::add);
-    }
-    if (Referrer.detail(answers, Referrer.EMAIL)
-        .filter(address -> !WorkEmailAddress.isValid(address))
-        .isPresent()) {
-      reasons.add(Reason.input(Referrer.EMAIL, WorkEmailAddress.WRONG));
-    }
-    return reasons;
   }
 
   /**

@@ -104,7 +104,8 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
   public Optional<Content> content(PartnershipId partnership, String reference) {
     List<String> key = List.of(partnership.value(), reference);
     List<ReferralFile> files =
-        sql.query("select *" + FILES + " order by file", SqlPublicReferralRepository::file, key);
+        sql.query(
+            "select *" + FILES + " order by name, file", SqlPublicReferralRepository::file, key);
     return sql
         .query(
             "select content, reason from public_referral" + ONE + " and content is not null",

@@ -202,6 +202,8 @@ class PublicReferralTest {
                 answers,
                 Stream.generate(() -> file("A.txt", "A.")).limit(6).toArray(IncomingFile[]::new)))
         .contains("up to 5 files");
+    assertThat(refusal(desk.send(answers.with(Referrer.EMAIL, "jo at larch"))))
+        .contains("correct format");
     Response limited =
         desk.flow(answers).send(Optional::empty, () -> Optional.of(Duration.ofSeconds(150)), true);
     assertThat(limited.getStatus()).isEqualTo(429);

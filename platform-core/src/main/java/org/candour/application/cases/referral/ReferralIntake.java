@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.application.cases.ReferrerEmailCheck;
 import org.candour.application.cases.ReviewEventMapper;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
@@ -39,10 +40,10 @@ import org.candour.proof.ByteString;
 /** Validates and stores a public referral within a transaction. */
 record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** Bounds what a flood from many addresses can store. */
-  static final int MAX_WAITING = 200;
+  private static final int MAX_WAITING = 200;
 
   /** How many referrals a day may lead to emails to one address, in all partnerships together. */
-  static final int EMAILED_PER_DAY = 5;
+  private static final int EMAILED_PER_DAY = 5;
 
   Framework framework() {
     return data.history().on(LondonTime.dayOf(now)).orElseThrow();
@@ -70,6 +71,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
           Reason.input("agency", "Select the agency making the referral."));
     }
     List<Reason> reasons = new ArrayList<>(Referrer.missing(referral.answers()));
+    ReferrerEmailCheck.of(referral.answers()).ifPresent(reasons::add);
     new PublicReferralRules(framework()).refusal(type, referral.agency()).ifPresent(reasons::add);
     if (dryRun(referral) instanceof Ruling.Refused refused) {
       reasons.addAll(refused.reasons());

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.ReferrerEmailCheck;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
@@ -16,7 +17,6 @@ import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.PublicReferralRules;
-import org.candour.engine.cases.ReferralValidator;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FieldError;
@@ -112,7 +112,8 @@ record ReferrerForm(
     if (user.isEmpty()) {
       reasons.addAll(Referrer.missing(details()));
     }
-    reasons.addAll(ReferralValidator.referrerErrors(details()));
+    reasons.addAll(Referrer.validate(details()));
+    ReferrerEmailCheck.of(details()).ifPresent(reasons::add);
     return reasons.stream()
         .map(reason -> FieldError.of(reason, reason.field().orElse("")))
         .toList();
