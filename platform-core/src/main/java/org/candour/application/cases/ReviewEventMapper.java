@@ -10,7 +10,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 
 /** Maps referrals and commands on reviews and facts to events. */
-record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
+public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
   List<JournalEvent> eventsFor(ReviewCommand command) {
     if (command instanceof ReviewCommand.OpenReview openReview) {
       return opened(openReview);
@@ -25,6 +25,7 @@ record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal j
   }
 
   private List<JournalEvent> opened(ReviewCommand.OpenReview openReview) {
+    ReferrerEmailCheck.require(openReview.answers());
     List<JournalEvent> events = new ArrayList<>();
     if (!openReview.facts().isEmpty()) {
       events.add(new ReviewEvent.FactsRecorded(openReview.facts()));
@@ -42,7 +43,7 @@ record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal j
     return events;
   }
 
-  static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
+  public static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
     List<JournalEvent> events = new ArrayList<>();
     events.add(new ReviewEvent.CaseOpened(""));
     if (!refer.facts().isEmpty()) {

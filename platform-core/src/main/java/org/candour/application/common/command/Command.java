@@ -43,6 +43,7 @@ public sealed interface Command
         PolicyDraftCommand,
         PolicyVersionCommand,
         PublicationCommand,
+        PublicReferralCommand,
         ReferralCommand,
         ReportCommand,
         RetentionCommand,
