@@ -88,7 +88,7 @@ public record RecurringDutyCalculator(
         framework,
         body,
         today(),
-        programme(framework, body, history),
+        programme(body, history),
         duties,
         dutyStatuses(framework, body, history),
         Optional.ofNullable(framework.bodies().get(body))
@@ -106,9 +106,8 @@ public record RecurringDutyCalculator(
         .filter(duty -> duty.body().orElse(BodyFile.NO_BODY).equals(body));
   }
 
-  private List<RecurringObligation> programme(
-      Framework framework, String body, DutyHistory history) {
-    return Engine.programme(framework, body, history, today(), data.calendar());
+  private List<RecurringObligation> programme(String body, DutyHistory history) {
+    return Engine.programme(data.history(), body, history, today(), data.calendar());
   }
 
   private List<RecurringObligation> dutyStatuses(
@@ -249,7 +248,7 @@ public record RecurringDutyCalculator(
     }
     DutyHistory history = history(framework, body, journal.entries());
     Stream<DueRow> meetings =
-        programme(framework, body, history).stream()
+        programme(body, history).stream()
             .flatMap(
                 recurring -> row(recurring, MEETING, state(recurring, body, history)).stream());
     Stream<DueRow> duties =

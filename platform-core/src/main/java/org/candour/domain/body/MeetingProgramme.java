@@ -21,10 +21,16 @@ public record MeetingProgramme(
   /** A meeting that was held or is scheduled. */
   public record Held(LocalDate day, MeetingMode mode) {}
 
-  /** Returns which required meetings are held, scheduled or missing as of the given day. */
+  /**
+   * Returns which required meetings are held, scheduled or missing as of the given day.
+   *
+   * @param formed when the body first had to meet, if known. Nothing is due for a period that had
+   *     already begun
+   */
   public List<ExpectedOccurrence> on(
       LocalDate day,
       LocalDate inForce,
+      Optional<LocalDate> formed,
       List<Held> meetings,
       List<Occurrences.Occurrence> occasions,
       List<Occurrences.Live> live,
@@ -35,7 +41,17 @@ public record MeetingProgramme(
             .map(held -> Occurrences.Time.on(held.day()))
             .toList();
     return frequency.on(
-        day, new Occurrences(since.orElse(inForce), times, occasions, live, labels()), calendar);
+        day,
+        new Occurrences(
+            since.orElse(inForce),
+            times,
+            occasions,
+            live,
+            labels(),
+            formed
+                .map(first -> frequency.firstWholePeriod(since.orElse(first)))
+                .orElse(LocalDate.MIN)),
+        calendar);
   }
 
   private Occurrences.Labels labels() {

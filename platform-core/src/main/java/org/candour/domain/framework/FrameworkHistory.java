@@ -18,9 +18,14 @@ import org.candour.domain.learning.Themes;
  *     case, whatever the version said; empty if that never applied here
  * @param withdrawn versions withdrawn before their effective date. They are never in force, but a
  *     future-dated entry may have been validated against one
+ * @param goLive the day on which the partnership began to record cases. The version then in force
+ *     also covers the days before the first version
  */
 public record FrameworkHistory(
-    List<Framework> versions, Optional<Instant> agencyWideUntil, List<Framework> withdrawn) {
+    List<Framework> versions,
+    Optional<Instant> agencyWideUntil,
+    List<Framework> withdrawn,
+    Optional<LocalDate> goLive) {
   public FrameworkHistory {
     versions =
         Mergers.inferred(
@@ -29,6 +34,12 @@ public record FrameworkHistory(
                     Comparator.comparing(Framework::inForceFrom).thenComparing(Framework::version))
                 .toList());
     withdrawn = List.copyOf(withdrawn);
+  }
+
+  /** Creates a history that covers no day before its first version. */
+  public FrameworkHistory(
+      List<Framework> versions, Optional<Instant> agencyWideUntil, List<Framework> withdrawn) {
+    this(versions, agencyWideUntil, withdrawn, Optional.empty());
   }
 
   /** Creates a history with no withdrawn versions. */
@@ -46,7 +57,8 @@ public record FrameworkHistory(
     return new FrameworkHistory(
         versions.stream().map(version -> version.withOrganisations(organisations)).toList(),
         agencyWideUntil,
-        withdrawn.stream().map(version -> version.withOrganisations(organisations)).toList());
+        withdrawn.stream().map(version -> version.withOrganisations(organisations)).toList(),
+        goLive);
   }
 
   /** Returns the named organisations, which are the same in every version. */
@@ -54,8 +66,28 @@ public record FrameworkHistory(
     return versions.isEmpty() ? List.of() : versions.get(0).organisations();
   }
 
-  /** Returns the version in force on a day. */
+  /** Returns the version in force on a day or, before the first, the one adopted at go-live. */
   public Optional<Framework> on(LocalDate day) {
+    return latestBy(day).or(() -> goLive.flatMap(this::latestBy));
+  }
+
+  /** Returns the day since which every version up to a day has required a body to meet. */
+  public Optional<LocalDate> meetingSince(String body, LocalDate day) {
+    Optional<LocalDate> since = Optional.empty();
+    for (Framework version : versions) {
+      if (version.inForceFrom().isAfter(day)) {
+        break;
+      }
+      Constitution group = version.bodies().get(body);
+      since =
+          group == null || group.meetings().isEmpty()
+              ? Optional.empty()
+              : since.or(() -> Optional.of(version.inForceFrom()));
+    }
+    return since;
+  }
+
+  private Optional<Framework> latestBy(LocalDate day) {
     return versions.stream()
         .filter(f -> !f.inForceFrom().isAfter(day))
         .reduce((first, second) -> second);

@@ -107,9 +107,7 @@ public record CaseProposalValidator(
   private static Reason noFramework() {
     return Reason.integrity(
             "happened", "No version of the partnership’s policy was in force on that date.")
-        .withRemedy(
-            "Check the date. The business unit can import a review from before the first version"
-                + " as a past review.");
+        .withRemedy("Check the date.");
   }
 
   /**

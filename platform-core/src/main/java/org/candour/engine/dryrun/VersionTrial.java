@@ -44,7 +44,9 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
         draft.withVersion(next, LocalDate.MAX).withOrganisations(frameworks.organisations());
     List<Framework> all = new ArrayList<>(frameworks.versions());
     all.add(numbered);
-    return published(new FrameworkHistory(all, frameworks.agencyWideUntil()), next);
+    return published(
+        new FrameworkHistory(all, frameworks.agencyWideUntil(), List.of(), frameworks.goLive()),
+        next);
   }
 
   /** Returns what the version would change for this case now. */

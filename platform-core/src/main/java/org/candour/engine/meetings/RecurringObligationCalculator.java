@@ -16,11 +16,12 @@ import org.candour.domain.time.WorkingCalendar;
 /** Calculates the status of recurring meetings and duties on a day. */
 public record RecurringObligationCalculator(
     Framework framework, DutyHistory history, LocalDate day, WorkingCalendar calendar) {
-  public List<RecurringObligation> meetings(String body) {
+  public List<RecurringObligation> meetings(String body, Optional<LocalDate> formed) {
     return Optional.ofNullable(framework.bodies().get(body)).stream()
         .flatMap(
             constitution ->
-                constitution.meetings().stream().flatMap(rule -> of(constitution, rule).stream()))
+                constitution.meetings().stream()
+                    .flatMap(rule -> of(constitution, rule, formed).stream()))
         .filter(this::isKnown)
         .toList();
   }
@@ -77,13 +78,15 @@ public record RecurringObligationCalculator(
         .toList();
   }
 
-  private List<RecurringObligation> of(Constitution constitution, MeetingProgramme programme) {
+  private List<RecurringObligation> of(
+      Constitution constitution, MeetingProgramme programme, Optional<LocalDate> formed) {
     String body = constitution.body().id();
     List<MeetingProgramme.Held> meetings = history.meetings().getOrDefault(body, List.of());
     List<ExpectedOccurrence> occurrences =
         programme.on(
             day,
             defaultStart(programme.frequency()),
+            formed,
             meetings,
             history.occasions(),
             history.live(),

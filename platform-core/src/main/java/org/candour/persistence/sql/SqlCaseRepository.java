@@ -18,6 +18,7 @@ import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRepository;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
@@ -93,6 +94,17 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             row -> row.getString("id"),
             List.of(partnership.value()))
         .isEmpty();
+  }
+
+  @Override
+  public Optional<Instant> firstRecorded(PartnershipId partnership) {
+    return sql
+        .query(
+            "select id from review_case where partnership = ? and not matter order by id limit 1",
+            row -> Ids.createdAt(row.getString("id")),
+            List.of(partnership.value()))
+        .stream()
+        .findFirst();
   }
 
   @Override

@@ -49,6 +49,7 @@ public class ReferenceDataCache {
   private final Map<ByteString, Framework> byHash = new ConcurrentHashMap<>();
   private final Map<CalendarKey, WorkingCalendar> calendars = new ConcurrentHashMap<>();
   private final Map<PartnershipId, ReferenceData> lastRead = new ConcurrentHashMap<>();
+  private final Set<PartnershipId> withCases = ConcurrentHashMap.newKeySet();
   private final CaseJournalCache caseJournals = new CaseJournalCache();
   private final AssessmentCache assessments = new AssessmentCache();
   private final SharedJournalCache sharedJournals = new SharedJournalCache();
@@ -78,6 +79,7 @@ public class ReferenceDataCache {
     ReferenceData cached = lastRead.get(partnership);
     if (cached != null
         && cached.newest().equals(newest)
+        && knowsGoLive(partnership, cached.history(), now)
         && cached.region().equals(region(cached.history(), now))) {
       return cached;
     }
@@ -99,8 +101,9 @@ public class ReferenceDataCache {
         cached != null
                 && cached.newest().framework() == newest.framework()
                 && cached.history().withdrawn().size() == withdrawn.size()
+                && knowsGoLive(partnership, cached.history(), now)
             ? cached.history()
-            : history(partnership, withdrawn, tx);
+            : history(partnership, withdrawn, tx, now);
     List<PersonRow> everyone = tx.appointments().people(partnership);
     List<PersonRow> people = withoutInvitees(everyone);
     List<Appointment> held =
@@ -180,7 +183,20 @@ public class ReferenceDataCache {
             entries.isEmpty() ? List.of() : tx.journals().values(partnership, journal)));
   }
 
-  private FrameworkHistory history(PartnershipId partnership, Set<Integer> withdrawn, Store.Tx tx) {
+  /** Until a partnership has a case, each version that takes effect is its go-live version. */
+  private boolean knowsGoLive(PartnershipId partnership, FrameworkHistory history, Instant now) {
+    return withCases.contains(partnership)
+        || history
+            .goLive()
+            .flatMap(history::on)
+            .map(Framework::version)
+            .equals(history.on(LondonTime.dayOf(now)).map(Framework::version));
+  }
+
+  private FrameworkHistory history(
+      PartnershipId partnership, Set<Integer> withdrawn, Store.Tx tx, Instant now) {
+    Optional<Instant> firstCase = tx.cases().firstRecorded(partnership);
+    firstCase.ifPresent(recorded -> withCases.add(partnership));
     Map<Boolean, List<Framework>> all =
         tx.partnerships().frameworks(partnership).stream()
             .map(this::read)
@@ -189,7 +205,8 @@ public class ReferenceDataCache {
     return new FrameworkHistory(
         all.getOrDefault(false, List.of()),
         tx.partnerships().agencyWideAccessUntil(partnership),
-        all.getOrDefault(true, List.of()));
+        all.getOrDefault(true, List.of()),
+        Optional.of(LondonTime.dayOf(firstCase.orElse(now))));
   }
 
   /** Returns the parser for published texts and drafts. */

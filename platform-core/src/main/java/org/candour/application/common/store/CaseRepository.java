@@ -28,6 +28,9 @@ public interface CaseRepository {
   /** Whether the partnership has any case that is not a matter. */
   boolean any(PartnershipId partnership);
 
+  /** Returns when the first case that is not a matter was recorded. */
+  Optional<Instant> firstRecorded(PartnershipId partnership);
+
   /**
    * Returns the cases whose first referral was received at or after {@code from} and before {@code
    * to}.

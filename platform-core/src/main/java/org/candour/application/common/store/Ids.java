@@ -2,6 +2,7 @@ package org.candour.application.common.store;
 
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Arrays;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -39,6 +40,15 @@ public final class Ids {
       id[TIME_LENGTH + i] = ALPHABET[rest[i] & 31];
     }
     return new String(id);
+  }
+
+  /** Returns the millisecond at which an id was generated. */
+  public static Instant createdAt(String id) {
+    long millis = 0;
+    for (char digit : id.substring(0, TIME_LENGTH).toCharArray()) {
+      millis = millis * ALPHABET.length + Arrays.binarySearch(ALPHABET, digit);
+    }
+    return Instant.ofEpochMilli(millis);
   }
 
   /** Returns the deterministic id of a body's journal. */

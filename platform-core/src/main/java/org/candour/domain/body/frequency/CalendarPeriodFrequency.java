@@ -26,7 +26,7 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
       addIfMissed(span, occurrences, day, all);
       span = cycle.next(span);
     }
-    all.add(currentPeriod(cycle.of(day), occurrences, day));
+    all.add(currentPeriod(cycle.of(occurrences.dueFrom(day)), occurrences, day));
     return all;
   }
 
@@ -76,5 +76,10 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
   @Override
   public String displayText() {
     return "at least " + Plural.times(atLeast) + " in each " + called;
+  }
+
+  @Override
+  public LocalDate firstWholePeriod(LocalDate day) {
+    return cycle.onOrAfter(day).first();
   }
 }

@@ -24,4 +24,12 @@ public sealed interface Frequency
 
   /** Describes the frequency, such as "at least 4 times in each year". */
   String displayText();
+
+  /**
+   * Returns the start of the first whole period on or after a day. Only calendar periods can be
+   * partly over.
+   */
+  default LocalDate firstWholePeriod(LocalDate day) {
+    return day;
+  }
 }

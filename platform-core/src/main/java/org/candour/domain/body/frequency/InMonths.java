@@ -61,7 +61,7 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
    * Returns the first listed month, from the current one onwards, that has no completed occurrence.
    */
   private ExpectedOccurrence next(LocalDate day, Occurrences occurrences) {
-    YearMonth month = YearMonth.from(day);
+    YearMonth month = YearMonth.from(occurrences.dueFrom(day));
     while (!months.contains(month.getMonth()) || !none(month, occurrences.done(day))) {
       month = month.plusMonths(1);
     }
@@ -91,5 +91,10 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
   public String displayText() {
     List<String> names = new TreeSet<>(months).stream().map(InMonths::displayText).toList();
     return (usually ? "usually in " : "in ") + Sentence.and(names);
+  }
+
+  @Override
+  public LocalDate firstWholePeriod(LocalDate day) {
+    return YearMonth.from(day.minusDays(1)).plusMonths(1).atDay(1);
   }
 }

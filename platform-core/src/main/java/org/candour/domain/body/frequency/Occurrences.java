@@ -16,13 +16,34 @@ import org.candour.domain.rule.Plural;
  * @param occasions the events that triggered the requirement
  * @param live the periods in which reviews were live
  * @param words the nouns and verb used in messages
+ * @param firstPeriod the start of the first calendar period in which anything is due
  */
 public record Occurrences(
-    LocalDate since, List<Time> times, List<Occurrence> occasions, List<Live> live, Labels words) {
+    LocalDate since,
+    List<Time> times,
+    List<Occurrence> occasions,
+    List<Live> live,
+    Labels words,
+    LocalDate firstPeriod) {
   public Occurrences {
     times = times.stream().sorted(Comparator.comparing(Time::day)).toList();
     occasions = List.copyOf(occasions);
     live = List.copyOf(live);
+  }
+
+  /** Creates occurrences that are due in the current period, whenever it began. */
+  public Occurrences(
+      LocalDate since,
+      List<Time> times,
+      List<Occurrence> occasions,
+      List<Live> live,
+      Labels words) {
+    this(since, times, occasions, live, words, LocalDate.MIN);
+  }
+
+  /** Returns a day in the period that is due next: today, unless the first has yet to start. */
+  LocalDate dueFrom(LocalDate today) {
+    return today.isBefore(firstPeriod) ? firstPeriod : today;
   }
 
   /**
