@@ -99,6 +99,70 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
         "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/under-way:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: addReviewUnderWay
+      tags: [cases]
+      summary: Add a review already under way, with its real dates
+      description: "Business unit only. Its steps are flagged `outside`, and no email is sent. Maximum body size: 256 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewUnderWay" }
+            example:
+              type: rapid-review
+              agency: council
+              received: "2026-08-26"
+              facts: { person-name: Kieran Maddox }
+              steps: [{ step: decision, date: "2026-09-15", outcome: local-review }]
+              finishedStages: [Agency returns]
+      responses:
+        "201":
+          description: The new case.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseFile" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/under-way/preview:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: previewReviewUnderWay
+      tags: [cases]
+      summary: Work out the deadlines of a review already under way, without recording it
+      description: "Business unit only. Maximum body size: 256 kB."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewUnderWay" }
+            example:
+              type: rapid-review
+              agency: council
+              received: "2026-08-26"
+              facts: { person-name: Kieran Maddox }
+              steps: [{ step: decision, date: "2026-09-15", outcome: local-review }]
+              finishedStages: [Agency returns]
+      responses:
+        "200":
+          description: The deadlines, and the steps that follow from the outcomes given.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/UnderWayPreview" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
   /partnerships/{partnership}/matters:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1413,6 +1477,42 @@ components:
       description: The condition under which an item applies.
       properties:
         facts: { description: The facts that the condition uses. }
+    ReviewUnderWay:
+      type: object
+      required: [type, agency, received]
+      additionalProperties: false
+      properties:
+        type: { type: string, maxLength: 200, description: The id of the review type that it began as. }
+        agency: { type: string, maxLength: 200, description: The id of the referring agency. }
+        received: { type: string, format: date, description: When the referral was received. }
+        ownReference: { type: string, maxLength: 200 }
+        facts: { $ref: "#/components/schemas/AnswerMap" }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        subject: { $ref: "#/components/schemas/FamilyDetails" }
+        relatives: { type: array, maxItems: 60, items: { $ref: "#/components/schemas/ReferredRelative" } }
+        steps: { type: array, items: { $ref: "#/components/schemas/PastStep" } }
+        finishedStages:
+          type: array
+          description: The stages whose other steps were done. It covers those that do not need a date.
+          items: { type: string, maxLength: 200 }
+        continues: { type: string, maxLength: 200, description: The id of the imported review that it continues. }
+    PastStep:
+      type: object
+      required: [step, date]
+      additionalProperties: false
+      properties:
+        step: { type: string, maxLength: 200 }
+        ofCase: { type: boolean, description: Whether it is a duty of the case as a whole. }
+        date: { type: string, format: date }
+        outcome: { type: string, maxLength: 200 }
+        appointed: { type: string, maxLength: 200, description: "The reviewer's name, for the step that appoints one." }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+    UnderWayPreview:
+      x-record: org.candour.api.cases.underway.UnderWayPreviewResponse
+      properties:
+        facts: { description: "The facts that identify the case, or that a deadline or branch depends on." }
+    UnderWayStep:
+      x-record: org.candour.api.cases.underway.UnderWayPreviewResponse$Offered
     AccessRequest:
       type: object
       required: [reference, reason]

@@ -944,6 +944,7 @@ components:
       oneOf:
         - $ref: "#/components/schemas/RecordCandidate"
         - $ref: "#/components/schemas/AppointReviewer"
+        - $ref: "#/components/schemas/InviteReviewer"
         - $ref: "#/components/schemas/RemoveReviewer"
         - $ref: "#/components/schemas/RecordCost"
         - $ref: "#/components/schemas/AskReviewer"
@@ -953,6 +954,7 @@ components:
         mapping:
           record-candidate: "#/components/schemas/RecordCandidate"
           appoint-reviewer: "#/components/schemas/AppointReviewer"
+          invite-reviewer: "#/components/schemas/InviteReviewer"
           remove-reviewer: "#/components/schemas/RemoveReviewer"
           record-cost: "#/components/schemas/RecordCost"
           ask-reviewer: "#/components/schemas/AskReviewer"
@@ -984,6 +986,17 @@ components:
             candidate: { type: integer, format: int64, minimum: 1 }
             reason: { type: string, maxLength: 20000 }
             answers: { $ref: "#/components/schemas/AnswerMap" }
+    InviteReviewer:
+      description: Gives access to the reviewer of a review that was added while already under way.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, name, address]
+          properties:
+            do: { type: string, enum: [invite-reviewer] }
+            review: { type: string, maxLength: 200 }
+            name: { type: string, maxLength: 200 }
+            address: { type: string, maxLength: 200 }
     RemoveReviewer:
       description: Ends a reviewer's appointment and their access at once.
       allOf:

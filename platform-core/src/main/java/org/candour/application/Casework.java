@@ -26,6 +26,7 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
+import org.candour.application.cases.underway.UnderWayService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.disclosure.ReferredTextService;
 import org.candour.application.common.request.CommandContext;
@@ -307,6 +308,11 @@ public class Casework {
   @Produces
   public SharedNoteService sharedNotes() {
     return new SharedNoteService(runner, queries);
+  }
+
+  @Produces
+  public UnderWayService underWay() {
+    return new UnderWayService(runner, queries);
   }
 
   /** Returns the service for findings, and for the learning of one case or matter. */

@@ -173,8 +173,6 @@ public record CaseCommandHandler(CommandContext context) {
       accepted = new DisclosureGate(context).pass(Optional.empty(), List.of(), accepted);
     }
     Derived derived = derived(id, accepted);
-    Optional<MatterType> matter =
-        derived.after().matter().flatMap(review -> review.type().matter());
     if (derived.after().reviews().isEmpty()
         && context
             .caller()
@@ -187,9 +185,21 @@ public record CaseCommandHandler(CommandContext context) {
                   "basis", "This cannot be recorded as a past event, because it breaks a rule.")
               .withRemedy("Answer every required question."));
     }
+    return create(id, accepted, derived, CaseListeners::publish);
+  }
+
+  /** Creates a case from work done elsewhere, which sends no email and raises no agenda item. */
+  public UpdatedCase createQuietly(String id, List<JournalEntry> entries) {
+    return create(id, entries, derived(id, entries), CaseListeners::enqueueWebhooks);
+  }
+
+  private UpdatedCase create(
+      String id, List<JournalEntry> accepted, Derived derived, CaseListener listener) {
+    Optional<MatterType> matter =
+        derived.after().matter().flatMap(review -> review.type().matter());
     JournalWriter writer = context.writer();
     writer.begin(id, derived.after());
-    CaseListeners.publish(
+    listener.onAppend(
         context, new CaseUpdate(id, accepted, accepted, Optional.empty(), derived.after()));
     String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
     List<JournalEntry> all = new ArrayList<>(accepted);

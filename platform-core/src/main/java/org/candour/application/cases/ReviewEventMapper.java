@@ -10,7 +10,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 
 /** Maps referrals and commands on reviews and facts to events. */
-record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
+public record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
   List<JournalEvent> eventsFor(ReviewCommand command) {
     if (command instanceof ReviewCommand.OpenReview openReview) {
       return opened(openReview);
@@ -42,7 +42,7 @@ record ReviewEventMapper(CommandContext context, PartnershipData.StoredJournal j
     return events;
   }
 
-  static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
+  public static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
     List<JournalEvent> events = new ArrayList<>();
     events.add(new ReviewEvent.CaseOpened(""));
     if (!refer.facts().isEmpty()) {

@@ -52,6 +52,11 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
     return Stream.concat(Stream.of(new CaseSubject(names, born)), others.stream()).toList();
   }
 
+  /** Whether this fact holds the person's own name, rather than an alias. */
+  public static boolean isName(String fact) {
+    return NAME.matcher(fact).matches() && !fact.contains("known-as");
+  }
+
   /** Whether this fact holds a date of birth. */
   public static boolean isBirth(String fact) {
     return BORN.matcher(fact).matches();

@@ -20,6 +20,10 @@ public record EntryFlag(Kind kind, Optional<String> rule, String says) {
     /** For information only. */
     NOTE,
     /** A client of an older API version left out something that is now required. */
-    GAP
+    GAP,
+    /** Done before the review was added to the service, so not checked against the procedure. */
+    OUTSIDE,
+    /** Its date was not given. The entry bears the earliest day on which it can have happened. */
+    UNDATED
   }
 }

@@ -22,4 +22,13 @@ public record Verdict(boolean effective, List<EntryFlag> marks, Map<String, Find
   public static Verdict plain() {
     return new Verdict(true, List.of(), Map.of());
   }
+
+  public boolean has(EntryFlag.Kind kind) {
+    for (EntryFlag flag : marks) {
+      if (flag.kind() == kind) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

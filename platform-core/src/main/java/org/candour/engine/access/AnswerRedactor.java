@@ -164,9 +164,15 @@ final class AnswerRedactor {
         verdict.marks().stream()
             .filter(flag -> flag.kind() != EntryFlag.Kind.NOTE)
             .filter(flag -> flag.kind() != EntryFlag.Kind.GAP)
-            .map(flag -> flag.kind() == EntryFlag.Kind.LATE ? flag : without(flag))
+            .map(flag -> quotesNothing(flag) ? flag : without(flag))
             .toList(),
         verdict.criteria());
+  }
+
+  private static boolean quotesNothing(EntryFlag flag) {
+    return flag.kind() == EntryFlag.Kind.LATE
+        || flag.kind() == EntryFlag.Kind.OUTSIDE
+        || flag.kind() == EntryFlag.Kind.UNDATED;
   }
 
   private static EntryFlag without(EntryFlag flag) {

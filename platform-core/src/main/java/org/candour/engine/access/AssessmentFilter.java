@@ -207,7 +207,12 @@ record AssessmentFilter(
 
   private static StepStatus outcomeOnly(StepStatus decision) {
     Result result =
-        new Result(decision.outcome(), decision.outcomeLabel(), Optional.empty(), decision.met());
+        new Result(
+            decision.outcome(),
+            decision.outcomeLabel(),
+            Optional.empty(),
+            decision.met(),
+            decision.result().provenance());
     return StepStatus.withoutDetails(decision.step(), State.MET, List.of()).with(result);
   }
 
@@ -219,7 +224,7 @@ record AssessmentFilter(
     boolean owns = step.step() instanceof Step.Obligation && reader.holds(owner, review);
     return StepStatus.withoutDetails(step.step(), step.state(), reasons(step.state()))
         .with(step.schedule())
-        .with(owns ? step.result() : Result.timeOnly(step.met()));
+        .with(owns ? step.result() : Result.timeOnly(step.met()).with(step.result().provenance()));
   }
 
   /** The request as if no other agency had been asked. Extending it needs all of its deadlines. */

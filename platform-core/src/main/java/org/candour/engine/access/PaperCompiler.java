@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.RestrictedContent;
@@ -64,7 +65,8 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
         review.type().step(step).map(Step::name).orElse(review.type().name()),
         PaperSource.agencyOf(known.event()),
         known.happened(),
-        PaperSource.outcome(known.event(), review.type().step(step)),
+        PaperSource.outcome(known.event(), review.type().step(step))
+            .or(() -> Optional.of(Provenance.LABEL).filter(label -> known.isOutside())),
         lines(step, known));
   }
 

@@ -21,6 +21,9 @@ public record AskedAgencies(ReviewJournalIndex review, Register register) {
    * as its guard requires.
    */
   public SortedSet<String> of(Step step, Owner.ByAgency each) {
+    if (review.isDoneOutside(step.id())) {
+      return new TreeSet<>();
+    }
     SortedSet<String> asked = new TreeSet<>(each.asked(review.involved(), register));
     List<StepGuard.After> ways = step.guard().answered();
     if (!ways.isEmpty()) {
@@ -32,6 +35,10 @@ public record AskedAgencies(ReviewJournalIndex review, Register register) {
 
   /** Returns the agencies whose latest answer to a step is one of the guard's outcomes. */
   private Set<String> answered(StepGuard.After how) {
+    if (review.isDoneOutside(how.step())) {
+      // The answers are not on record, so the business unit selects the agencies.
+      return review.involved();
+    }
     Set<String> agencies = new HashSet<>();
     for (KnownEntry known : review.of(how.step())) {
       if (known.event() instanceof StepDone stepDone && stepDone.agency().isPresent()) {

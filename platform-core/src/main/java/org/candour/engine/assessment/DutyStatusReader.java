@@ -21,7 +21,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
 
   /** Returns the status of a duty that has been completed. */
   Optional<StepStatus> recorded(Step.Obligation step) {
-    if (step.owner() instanceof Owner.ByAgency each) {
+    if (step.owner() instanceof Owner.ByAgency each && !review.isDoneOutside(step.id())) {
       return all(step, asked(step, each));
     }
     return review
@@ -46,9 +46,11 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
         && !settled(step).containsAll(asked(step, each));
   }
 
-  /** Returns whether any agency is asked. */
+  /** Returns whether any agency is asked, or may be because its earlier answer is not on record. */
   boolean asksAny(Step.Obligation step) {
-    return step.owner() instanceof Owner.ByAgency each && !asked(step, each).isEmpty();
+    return step.owner() instanceof Owner.ByAgency each
+        && (!asked(step, each).isEmpty()
+            || step.guard().answered().stream().anyMatch(how -> review.isDoneOutside(how.step())));
   }
 
   private Optional<StepStatus> byReferral(Step.Obligation step) {

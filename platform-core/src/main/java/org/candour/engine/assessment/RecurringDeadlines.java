@@ -37,8 +37,8 @@ record RecurringDeadlines(
             .recurrence()
             .on(cutOff(again, status), first, review.done(status.step().id()), clock.calendar());
     List<StepDeadline> all = new ArrayList<>();
-    rounds
-        .missed()
+    rounds.missed().stream()
+        .filter(this::isOnRecord)
         .forEach(
             on ->
                 all.add(
@@ -50,6 +50,12 @@ record RecurringDeadlines(
       all.add(at(due, soonest, state(due, soonest), message + ". "));
     }
     return all;
+  }
+
+  /** Nothing is known of the repeats that fell due before a review was added to the service. */
+  private boolean isOnRecord(DeadlineCalculation repeat) {
+    return !review.opening().isOutside()
+        || !repeat.isLate(review.opening().entry().metadata().recorded());
   }
 
   /** No occurrences are missed after the step that ends the recurrence. */

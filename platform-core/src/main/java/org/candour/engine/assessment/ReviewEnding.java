@@ -40,7 +40,7 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
    * Returns whether a step is still allowed, such as the endorsement of the step that ended the
    * review.
    */
-  boolean stillAllows(Step step) {
+  public boolean stillAllows(Step step) {
     return step.guard().evenWhenClosed()
         || step.id().equals(by.id())
         || (step instanceof Step.Endorsement endorsement && endorsement.of().equals(by.id()));

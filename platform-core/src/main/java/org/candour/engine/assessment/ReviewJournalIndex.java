@@ -319,6 +319,11 @@ public final class ReviewJournalIndex {
     return closed;
   }
 
+  /** Whether a duty was completed as a whole before the review was added to the service. */
+  boolean isDoneOutside(String step) {
+    return opening.isOutside() && of(step).stream().anyMatch(KnownEntry::isOutside);
+  }
+
   /** Returns a step's latest entry of one type. */
   Optional<KnownEntry> last(String step, Class<? extends JournalEvent> kind) {
     List<KnownEntry> entries = of(step);

@@ -32,6 +32,7 @@ public record ReviewRoles(CaseFile caseFile, ReviewStatus review) {
   /**
    * Appointments lapse when the review ends. If the step was completed without naming anyone, as
    * earlier API versions allow, the post's partnership-wide holders act until a reviewer is named.
+   * One who was appointed outside the service has no access until they are invited.
    */
   private List<Holding> holdings() {
     Optional<Step.Obligation> step = review.type().appointingStep();
@@ -40,7 +41,11 @@ public record ReviewRoles(CaseFile caseFile, ReviewStatus review) {
     }
     Commission commission = Commission.in(caseFile.journal(), review.review());
     if (commission.engagements().isEmpty()) {
-      return review.step(step.get().id()).flatMap(StepStatus::met).isPresent()
+      return review
+              .step(step.get().id())
+              .filter(status -> !status.doneOutside())
+              .flatMap(StepStatus::met)
+              .isPresent()
           ? List.of(new HoldsPost(post().orElseThrow()))
           : List.of();
     }

@@ -39,7 +39,7 @@ record StepDeadlineBuilder(
   private static final String AGENCY = "agency:";
 
   List<StepDeadline> of(StepStatus status) {
-    if (status.state() == State.NOT_ASKED && !status.overtaken()) {
+    if (status.undated() || (status.state() == State.NOT_ASKED && !status.overtaken())) {
       return List.of();
     }
     List<StepDeadline> all = new ArrayList<>();

@@ -321,6 +321,13 @@ public final class StepReader {
   }
 
   private StepStatus whileOpen(Step step) {
+    if (step instanceof Step.Obligation duty
+        && review.isDoneOutside(duty.id())
+        && duty.recurrence().isEmpty()
+        && !duty.items().reportsOnActions()) {
+      // The people and agencies that it covered are added to the case only afterwards.
+      return duties.recorded(duty).orElseThrow();
+    }
     if (step instanceof Step.Obligation duty && duty.isReplaced()) {
       return duties
           .recorded(duty)

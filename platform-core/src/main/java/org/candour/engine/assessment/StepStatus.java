@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -61,12 +62,18 @@ public record StepStatus(
       Optional<String> outcome,
       Optional<String> outcomeLabel,
       Optional<Long> sequence,
-      Optional<EventTime> met) {
+      Optional<EventTime> met,
+      Provenance provenance) {
     static final Result NONE = timeOnly(Optional.empty());
 
     /** Creates a result that shows neither the outcome nor its entry. */
     public static Result timeOnly(Optional<EventTime> met) {
-      return new Result(Optional.empty(), Optional.empty(), Optional.empty(), met);
+      return new Result(
+          Optional.empty(), Optional.empty(), Optional.empty(), met, Provenance.IN_SERVICE);
+    }
+
+    public Result with(Provenance other) {
+      return new Result(outcome, outcomeLabel, sequence, met, other);
     }
   }
 
@@ -143,6 +150,21 @@ public record StepStatus(
     return result.met();
   }
 
+  /** Whether it was done before the review was added to the service. */
+  public boolean doneOutside() {
+    return result.provenance() != Provenance.IN_SERVICE;
+  }
+
+  /** Whether it was done on an unknown day, of which {@link #met} is only the earliest possible. */
+  public boolean undated() {
+    return result.provenance() == Provenance.OUTSIDE_UNDATED;
+  }
+
+  /** Returns when it was met, if that is known. */
+  public Optional<EventTime> knownDate() {
+    return undated() ? Optional.empty() : met();
+  }
+
   public Map<String, String> byAgency() {
     return responses.byAgency();
   }
@@ -208,7 +230,8 @@ public record StepStatus(
             Optional.of(outcome),
             Optional.of(label),
             Optional.of(by.sequence()),
-            Optional.of(by.happened()));
+            Optional.of(by.happened()),
+            by.provenance());
     return withoutDetails(step, State.MET, List.of()).with(result);
   }
 
@@ -219,7 +242,8 @@ public record StepStatus(
             Optional.of(deemedAnswer.outcome()),
             Optional.of(label),
             Optional.empty(),
-            Optional.of(deemedAnswer.when()));
+            Optional.of(deemedAnswer.when()),
+            Provenance.IN_SERVICE);
     return withoutDetails(step, State.MET, List.of())
         .with(result)
         .withHistory(new EndorsementHistory(sentBack, Optional.of(deemedAnswer)));
@@ -235,7 +259,8 @@ public record StepStatus(
 
   /** Returns a copy in which an endorser's answer has replaced the decision. */
   StepStatus replaced(String option, String label, EventTime since) {
-    return with(new Result(Optional.of(option), Optional.of(label), sequence(), met()))
+    return with(new Result(
+            Optional.of(option), Optional.of(label), sequence(), met(), result.provenance()))
         .withHistory(new EndorsementHistory(0, Optional.empty(), Optional.of(since)));
   }
 
@@ -295,7 +320,8 @@ public record StepStatus(
   }
 
   StepStatus metAt(EventTime when) {
-    return with(new Result(outcome(), outcomeLabel(), sequence(), Optional.of(when)));
+    return with(
+        new Result(outcome(), outcomeLabel(), sequence(), Optional.of(when), result.provenance()));
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
@@ -320,7 +346,9 @@ public record StepStatus(
     Map<String, String> left = new HashMap<>(byAgency());
     left.replaceAll((agency, answer) -> own.contains(agency) ? answer : "");
     Result shown =
-        whole ? new Result(Optional.empty(), Optional.empty(), sequence(), met()) : result;
+        whole
+            ? new Result(Optional.empty(), Optional.empty(), sequence(), met(), result.provenance())
+            : result;
     return answeredBy(left).with(shown);
   }
 

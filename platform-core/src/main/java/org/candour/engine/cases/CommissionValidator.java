@@ -19,6 +19,7 @@ import org.candour.domain.journal.CommissionEvent.ReviewerAppointed;
 import org.candour.domain.journal.CommissionEvent.ReviewerAsked;
 import org.candour.domain.journal.CommissionEvent.ReviewerRemoved;
 import org.candour.domain.journal.CommissionEvent.ReviewerReplied;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -26,6 +27,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
@@ -76,8 +78,33 @@ record CommissionValidator(
                         .withRemedy("Ask the business unit if you think this is wrong.")));
   }
 
+  /** The choice was made outside the service, so there are no quotes or criteria to check. */
+  private boolean isInvitation() {
+    List<JournalEvent> events = context.proposal().events();
+    return events.stream().anyMatch(CandidateRecorded.class::isInstance)
+        && events.stream().anyMatch(ReviewerAppointed.class::isInstance)
+        && UninvitedReviewer.of(roles.review(), roles.caseFile().journal()).isPresent();
+  }
+
+  private void validateInvitation(CommissionEvent event) {
+    requireBusinessUnit("invite the reviewer");
+    requireLiveReview();
+    if (event instanceof CandidateRecorded) {
+      requireLine(event.answers(), CommissionEvent.NAME, "Name", "Enter the reviewer’s name.");
+      requireLine(
+          event.answers(),
+          CommissionEvent.ADDRESS,
+          "Email address",
+          "Enter the reviewer’s email address.");
+    }
+    result.note(
+        Optional.empty(), "The reviewer was chosen outside Candour. No quote was recorded.");
+  }
+
   private void validate(CommissionEvent event) {
-    if (event instanceof CandidateRecorded candidate) {
+    if (isInvitation()) {
+      validateInvitation(event);
+    } else if (event instanceof CandidateRecorded candidate) {
       validateCandidate(candidate);
     } else if (event instanceof ReviewerAppointed appointed) {
       validateAppointment(appointed);

@@ -36,7 +36,7 @@ import org.candour.engine.validation.ValidationResult;
  * the decision it answers. A duty that can arise before the referral, such as a notice counted from
  * first awareness, has no prerequisite.
  */
-record EventOrderValidator(ReviewStatus review) {
+public record EventOrderValidator(ReviewStatus review) {
 
   static void validate(
       JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
@@ -158,11 +158,11 @@ record EventOrderValidator(ReviewStatus review) {
     before(step)
         .flatMap(id -> review.step(id).stream())
         .filter(s -> s.state() == StepStatus.State.MET)
-        .forEach(s -> s.met().ifPresent(m -> events.add(new Event(quoted(s), m))));
+        .forEach(s -> s.knownDate().ifPresent(m -> events.add(new Event(quoted(s), m))));
     step.guard().either().stream()
         .flatMap(after -> review.step(after.step()).stream())
         .filter(s -> s.state() == StepStatus.State.MET)
-        .flatMap(s -> s.met().map(m -> new Event(quoted(s), m)).stream())
+        .flatMap(s -> s.knownDate().map(m -> new Event(quoted(s), m)).stream())
         .min(Comparator.comparing(event -> event.when().start()))
         .ifPresent(events::add);
     return events.stream();
@@ -180,7 +180,8 @@ record EventOrderValidator(ReviewStatus review) {
         : after;
   }
 
-  private static boolean dependsOnReferral(Step step) {
+  /** Whether a step cannot have been done before the referral was received. */
+  public static boolean dependsOnReferral(Step step) {
     List<DeadlineAnchor> anchors =
         step.limits().stream()
             .map(TimeLimit::shape)
@@ -220,7 +221,7 @@ record EventOrderValidator(ReviewStatus review) {
   private static List<Reason> later(String subject, EventTime when, List<StepStatus> dependants) {
     return dependants.stream()
         .filter(s -> s.state() == StepStatus.State.MET)
-        .filter(s -> s.met().map(m -> m.last().isBefore(when.start())).orElse(false))
+        .filter(s -> s.knownDate().map(m -> m.last().isBefore(when.start())).orElse(false))
         .limit(1)
         .map(
             s ->
@@ -230,7 +231,7 @@ record EventOrderValidator(ReviewStatus review) {
                             + " cannot be after "
                             + quoted(s)
                             + ", which follows it and was on "
-                            + s.met().map(EventTime::displayText).orElse("")
+                            + s.knownDate().map(EventTime::displayText).orElse("")
                             + ". You entered "
                             + when.displayText()
                             + ".")

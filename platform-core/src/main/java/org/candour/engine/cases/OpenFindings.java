@@ -69,6 +69,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     for (StepStatus status : review.steps()) {
       if (status.step() instanceof Step.Decision step
           && status.state() == StepStatus.State.MET
+          && !status.doneOutside()
           && framework.isPresent()) {
         recheckDecision(framework.get(), step, status, prerequisites, found);
       } else if (status.step() instanceof Step.Endorsement endorsement) {

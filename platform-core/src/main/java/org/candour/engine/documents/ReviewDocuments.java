@@ -156,7 +156,14 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .filter(sequence -> approves(step.step(), step.outcome().orElse("")))
         .flatMap(
             sequence -> entries.stream().filter(known -> known.sequence() == sequence).findFirst())
-        .flatMap(known -> named(known, document));
+        .flatMap(known -> known.isOutside() ? first(document) : named(known, document));
+  }
+
+  /** A sign-off outside the service names no version. It stands for the first to be attached. */
+  private Optional<DocumentVersion> first(String document) {
+    return versions(document, Optional.empty()).stream()
+        .findFirst()
+        .filter(version -> !version.isErased());
   }
 
   /** Returns the version of a document that an entry names. */
@@ -221,6 +228,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
                 signed ->
                     latest(document.id(), Optional.empty())
                         .filter(latest -> latest.sequence() > step.sequence().orElseThrow())
+                        .filter(latest -> latest.number() != signed.number())
                         .map(latest -> notSignedOff(document, step, signed, latest)))
             .ifPresent(
                 reason ->

@@ -3,9 +3,12 @@ package org.candour.engine.progress;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
@@ -35,6 +38,11 @@ public record ReviewProgress(
     List<ReviewStage> stages = new StageCalculator(review, outcome).stages();
     return new ReviewProgress(
         stages, outcome, new ClockSelector(review, now).running(), phase(review, stages));
+  }
+
+  /** Returns the steps of each stage of a type, in order. Side tasks are in none. */
+  public static Map<StepLabels.Stage, List<Step>> stagesOf(ReviewType type) {
+    return PathwayOutline.of(type).stages();
   }
 
   /** Returns the {@link #phase} alone, which costs less than the whole summary. */

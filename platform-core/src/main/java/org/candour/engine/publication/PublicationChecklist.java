@@ -104,7 +104,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
           listed.taskName(), state, "For " + listed.owner().displayText(), id, listed.rule());
     }
     Optional<String> outcome = other.outcomeLabel().filter(label -> !label.isEmpty());
-    Optional<String> date = other.met().map(when -> LondonTime.format(when.day()));
+    Optional<String> date = other.knownDate().map(when -> LondonTime.format(when.day()));
     String detail =
         Stream.concat(outcome.stream(), date.stream()).collect(Collectors.joining(", "));
     return new Item(listed.doneName(), State.DONE, detail, id, listed.rule());

@@ -173,6 +173,7 @@ public record ReportTask(
         .report()
         .filter(template -> state != ReportStatus.State.SIGNED_OFF)
         .filter(template -> ReportStatus.isDecided(review, template))
+        .filter(template -> !wasSentOutside(review, template))
         .map(template -> verb + template.nameInSentence());
   }
 
@@ -189,5 +190,12 @@ public record ReportTask(
         .min(Comparator.comparing(StepDeadline::target).thenComparing(StepDeadline.SOONEST))
         .flatMap(StepDeadline::dueBefore)
         .map(LondonTime::lastDay);
+  }
+
+  /** Whether the report went out before the review was added to the service. */
+  public static boolean wasSentOutside(ReviewStatus review, ReportTemplate template) {
+    return template.sentAt().stream()
+        .flatMap(id -> review.step(id).stream())
+        .anyMatch(StepStatus::doneOutside);
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -23,7 +24,9 @@ public record FormattedEntry(
 
   /** Formats the event time. */
   public String when() {
-    return stamp().happened().displayText();
+    return entry.verdict().has(EntryFlag.Kind.UNDATED)
+        ? Provenance.NO_DATE
+        : stamp().happened().displayText();
   }
 
   /**
@@ -36,7 +39,8 @@ public record FormattedEntry(
 
   /** Describes the versions it was validated against. */
   public String policy() {
-    return "Checked against version "
+    return (entry.verdict().has(EntryFlag.Kind.OUTSIDE) ? "Recorded under" : "Checked against")
+        + " version "
         + stamp().framework()
         + " of the policy and version "
         + stamp().calendar()
@@ -55,6 +59,8 @@ public record FormattedEntry(
       case OVERRIDDEN -> "Reason given";
       case NOTE -> "Note";
       case GAP -> "Incomplete";
+      case OUTSIDE -> Provenance.LABEL;
+      case UNDATED -> Provenance.NO_DATE;
     };
   }
 }

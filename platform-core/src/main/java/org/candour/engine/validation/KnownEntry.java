@@ -12,6 +12,7 @@ import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.time.EventTime;
 
 /** An entry with later corrections applied. The stored entry itself remains as it was validated. */
@@ -104,5 +105,21 @@ public record KnownEntry(
 
   public long sequence() {
     return entry.sequence();
+  }
+
+  /** Correcting the date of an undated step gives it one. */
+  public Provenance provenance() {
+    if (!isOutside()) {
+      return Provenance.IN_SERVICE;
+    }
+    return entry.verdict().has(EntryFlag.Kind.UNDATED)
+            && happened.equals(entry.metadata().happened())
+        ? Provenance.OUTSIDE_UNDATED
+        : Provenance.OUTSIDE;
+  }
+
+  /** Whether it was done before its review was added to the service. */
+  public boolean isOutside() {
+    return entry.verdict().has(EntryFlag.Kind.OUTSIDE);
   }
 }

@@ -36,7 +36,7 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
             case LATE, GAP -> "yellow";
             case BREACH -> "red";
             case OVERRIDDEN -> "purple";
-            case NOTE -> "grey";
+            case NOTE, OUTSIDE, UNDATED -> "grey";
           };
       return new Note(FormattedEntry.flagLabel(flag.kind()), colour, flag.says());
     }
@@ -62,7 +62,8 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
   }
 
   public boolean report() {
-    return formatted.entry().metadata().basis() == EntryBasis.REPORT;
+    return formatted.entry().metadata().basis() == EntryBasis.REPORT
+        && !formatted.entry().verdict().has(EntryFlag.Kind.OUTSIDE);
   }
 
   public List<Note> notes() {

@@ -10,6 +10,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.Provenance;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
@@ -180,7 +182,7 @@ public record ReviewPanel(
                     s.history()
                         .silence()
                         .map(silent -> silent.why().message())
-                        .or(() -> s.met().map(w -> w.displayText()))
+                        .or(() -> when(s))
                         .orElse(""),
                     s.due().stream()
                         .filter(due -> !due.isOpen() && due.dueBefore().isPresent())
@@ -192,5 +194,12 @@ public record ReviewPanel(
                         .stream()
                         .toList()))
         .toList();
+  }
+
+  private static Optional<String> when(StepStatus step) {
+    Optional<String> date = step.knownDate().map(EventTime::displayText);
+    return step.doneOutside()
+        ? Optional.of(date.orElse(Provenance.NO_DATE) + ". " + Provenance.LABEL + ".")
+        : date;
   }
 }

@@ -394,6 +394,8 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(FieldKind.PERSON, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.CASES, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.DOCUMENT, new Fallback(DECEMBER_26, FieldKind.NUMBER)),
+              Map.entry(EntryFlag.Kind.OUTSIDE, new Fallback(DECEMBER_30, EntryFlag.Kind.NOTE)),
+              Map.entry(EntryFlag.Kind.UNDATED, new Fallback(DECEMBER_30, EntryFlag.Kind.NOTE)),
               Map.entry(EntryFlag.Kind.GAP, new Fallback(DECEMBER_26, EntryFlag.Kind.NOTE)),
               Map.entry(AccessEvent.TakesPart.class, fallbackTo(AccessEvent.AccessGiven.class)),
               Map.entry(

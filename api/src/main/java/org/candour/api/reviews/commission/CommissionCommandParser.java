@@ -20,6 +20,7 @@ public final class CommissionCommandParser {
   private enum Kind {
     RECORD_CANDIDATE,
     APPOINT_REVIEWER,
+    INVITE_REVIEWER,
     REMOVE_REVIEWER,
     RECORD_COST,
     ASK_REVIEWER,
@@ -58,6 +59,9 @@ public final class CommissionCommandParser {
               json.optionalNarrative("reason"),
               answers.parseAll(json, "answers"),
               handOver);
+      case INVITE_REVIEWER ->
+          new CommissionCommand.InviteReviewer(
+              review, json.text("name"), json.text("address"), handOver);
       case REMOVE_REVIEWER ->
           new CommissionCommand.RemoveReviewer(
               review, json.text("appointment"), json.narrative("reason"));

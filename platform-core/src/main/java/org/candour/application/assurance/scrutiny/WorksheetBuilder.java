@@ -27,6 +27,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.Sitting;
@@ -277,7 +278,7 @@ final class WorksheetBuilder {
                   new Section.Line(
                       step.step().name(),
                       step.outcomeLabel().filter(label -> !label.isEmpty()).orElse("Recorded")
-                          + step.met()
+                          + step.knownDate()
                               .map(met -> " (" + LondonTime.format(met.day()) + ")")
                               .orElse("")));
               record
@@ -291,6 +292,12 @@ final class WorksheetBuilder {
   private List<Section.Line> quorum() {
     List<Section.Line> lines = new ArrayList<>();
     for (StepStatus step : sampled.decision().deliberations()) {
+      if (step.doneOutside()) {
+        lines.add(
+            new Section.Line(
+                step.step().name(),
+                Provenance.LABEL + ". Ask the business unit for the record of who took part."));
+      }
       view.history().stream()
           .filter(entry -> step.sequence().equals(Optional.of(entry.sequence())))
           .forEach(

@@ -14,6 +14,7 @@ public sealed interface Command
         AccessCommand,
         AccessRequestCommand,
         ActionReportCommand,
+        AddReviewUnderWay,
         BusinessCommand,
         AuditCommand,
         CalendarCommand,

@@ -53,6 +53,12 @@ public sealed interface CommissionCommand extends Command {
     }
   }
 
+  /** Gives access to a reviewer who was appointed before the review was added to the service. */
+  @Stored("InviteReviewer")
+  @CommandLabel("Invite a reviewer who was already appointed")
+  record InviteReviewer(String review, String name, String address, boolean handOver)
+      implements CommissionCommand {}
+
   /** Ends a reviewer's appointment at once. */
   @Stored("RemoveReviewer")
   @CommandLabel("End a reviewer’s appointment")

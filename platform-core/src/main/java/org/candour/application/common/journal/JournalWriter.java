@@ -78,7 +78,7 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
     ByteString previous = head;
     List<StoredEntry> chained = new ArrayList<>();
     for (JournalEntry entry : entries) {
-      RollingUpgrade.requireReadable(entry.event(), tx);
+      RollingUpgrade.requireReadable(entry, tx);
       StoredEntry stored = stored(id, splitter.split(entry, id, now), previous);
       chained.add(stored);
       previous = stored.hash();

@@ -10,7 +10,9 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DisclosureEvent;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -47,8 +49,8 @@ public final class RollingUpgrade {
 
   private RollingUpgrade() {}
 
-  static void requireReadable(JournalEvent event, Store.Tx tx) {
-    if (isNew(event) && isUnderWay(tx)) {
+  static void requireReadable(JournalEntry entry, Store.Tx tx) {
+    if ((isNew(entry.event()) || entry.verdict().has(EntryFlag.Kind.OUTSIDE)) && isUnderWay(tx)) {
       Reason reason =
           Reason.integrity(
                   "upgrade", "This cannot be recorded while the service is being upgraded.")

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.commission;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,9 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     if (command instanceof CommissionCommand.AppointReviewer appoint) {
       return appoint(appoint, review);
     }
+    if (command instanceof CommissionCommand.InviteReviewer invite) {
+      return invite(invite, review);
+    }
     if (command instanceof CommissionCommand.RecordCandidate candidate) {
       append(List.of(candidate(candidate, review.step())));
     } else if (command instanceof CommissionCommand.RemoveReviewer remove) {
@@ -79,7 +83,8 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     return Optional.empty();
   }
 
-  private static JournalEvent candidate(CommissionCommand.RecordCandidate command, Step step) {
+  private static CommissionEvent.CandidateRecorded candidate(
+      CommissionCommand.RecordCandidate command, Step step) {
     Optional<String> address =
         command.address().map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
     if (address.filter(typed -> !WorkEmailAddress.isValid(typed)).isPresent()) {
@@ -112,9 +117,41 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     boolean stepDone = review.stepStatus().flatMap(StepStatus::met).isPresent();
     long sequence =
         append(candidate.appointment(review.step(), stepDone, role.commission(), given));
+    return enrol(candidate, role, review, sequence, command.handOver());
+  }
+
+  private Optional<IssuedInvitationLink> invite(
+      CommissionCommand.InviteReviewer command, CommissionView.OfReview review) {
+    if (!review.awaitsInvitation()) {
+      throw RollbackException.refused(
+          Reason.integrity("review", "This review has no reviewer waiting to be invited."));
+    }
+    CommissionCommand.RecordCandidate details =
+        new CommissionCommand.RecordCandidate(
+            review.id(),
+            command.name(),
+            Optional.of(command.address()),
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Map.of());
+    Candidate candidate =
+        new Candidate(opened.journal().entries().size() + 1L, candidate(details, review.step()));
+    HoldsReviewRole role =
+        new HoldsReviewRole(review.step().appoints().orElseThrow(), Ids.next(context.now()));
+    List<JournalEvent> events = new ArrayList<>(List.of(candidate.recorded()));
+    events.addAll(candidate.appointment(review.step(), true, role.commission(), Map.of()));
+    return enrol(candidate, role, review, append(events) + 1, command.handOver());
+  }
+
+  private Optional<IssuedInvitationLink> enrol(
+      Candidate candidate,
+      HoldsReviewRole role,
+      CommissionView.OfReview review,
+      long sequence,
+      boolean handOver) {
     ReviewerEnroller.Enrolled enrolled =
-        new ReviewerEnroller(context)
-            .enrol(candidate.name(), candidate.address(), role, command.handOver());
+        new ReviewerEnroller(context).enrol(candidate.name(), candidate.address(), role, handOver);
     if (Engine.access(opened.caseFile()).excluded().containsKey(enrolled.person())) {
       throw RollbackException.refused(
           Reason.integrity("candidate", "This person cannot be given access to this case.")

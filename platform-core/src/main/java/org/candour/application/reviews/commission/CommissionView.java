@@ -89,7 +89,14 @@ public record CommissionView(
 
     /** Whether the step was completed without naming the reviewer. */
     public boolean isUnnamed() {
-      return reviewers.isEmpty() && stepStatus().flatMap(StepStatus::met).isPresent();
+      return reviewers.isEmpty()
+          && !awaitsInvitation()
+          && stepStatus().flatMap(StepStatus::met).isPresent();
+    }
+
+    /** Whether the reviewer was appointed outside the service, and has yet to be given access. */
+    public boolean awaitsInvitation() {
+      return reviewers.isEmpty() && stepStatus().filter(StepStatus::doneOutside).isPresent();
     }
 
     /** Returns the open steps that the quotes or the costs have opened. */

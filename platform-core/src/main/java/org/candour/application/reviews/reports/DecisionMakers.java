@@ -14,6 +14,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.quorum.vote.Ballot;
@@ -110,7 +111,11 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
     EntryMetadata metadata = entry.entry().metadata();
     return isDecidedByAuthor(step, entry)
         ? List.of(List.of(record.personName(metadata.by().person()), metadata.by().capacity(), ""))
-        : List.of(List.of(Sentence.capitalise(owner(step).name()), "Names not recorded", ""));
+        : List.of(
+            List.of(
+                Sentence.capitalise(owner(step).name()),
+                entry.isOutside() ? Provenance.LABEL : "Names not recorded",
+                ""));
   }
 
   /** The author of a reported decision, or of a body's, only recorded it. */

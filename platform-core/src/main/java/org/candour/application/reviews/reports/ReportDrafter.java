@@ -180,7 +180,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, ReportLayout 
       if (step.step() instanceof Step.Obligation notice
           && notice.recipientNames().contains(template.recipient())
           && template.drawsOn(record.review().type(), notice.id())) {
-        step.met()
+        step.knownDate()
             .ifPresent(met -> rows.add(List.of(notice.doneName(), LondonTime.format(met.day()))));
       }
     }

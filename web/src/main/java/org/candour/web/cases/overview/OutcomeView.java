@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -35,6 +36,9 @@ public record OutcomeView(String decision, String outcome, List<String> details,
                 .map(by -> " by " + by.displayText())
                 .orElse("")
             + ".");
+    if (decision.doneOutside()) {
+      details.add(Provenance.LABEL + ".");
+    }
     List<StepStatus> outdated = new DependentSteps(view).outdated();
     review.steps().stream()
         .filter(step -> reportsOn(step.step(), decision.step()))
@@ -55,6 +59,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         .ifPresent(report -> links.add(Link.to("Read the report", report.href())));
     decision
         .sequence()
+        .filter(sequence -> !decision.doneOutside())
         .ifPresent(
             sequence -> links.add(Link.to("Read the reasons", HistoryItem.url(base, sequence))));
     meeting(decision, view).ifPresent(links::add);
@@ -70,7 +75,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     return review.type().report().stream()
             .flatMap(report -> report.sentAt().stream())
             .flatMap(id -> review.step(id).stream())
-            .anyMatch(step -> step.met().isPresent())
+            .anyMatch(step -> step.met().isPresent() && !step.doneOutside())
         && ReportSummary.of(view, review).filter(report -> !report.signedOff()).isPresent();
   }
 

@@ -7,6 +7,7 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 
@@ -31,14 +32,23 @@ public record ReviewerCard(
     boolean own =
         background.commissions().stream()
             .anyMatch(each -> each.ownReview() && each.id().equals(review.review()));
-    if (own || commission.reviewerNames().isEmpty()) {
+    List<String> names =
+        UninvitedReviewer.of(review, view.history())
+            .map(
+                reviewer ->
+                    List.of(
+                        reviewer.name().isEmpty()
+                            ? "Not yet invited"
+                            : reviewer.name() + " (not yet invited)"))
+            .orElseGet(commission::reviewerNames);
+    if (own || names.isEmpty()) {
       return Optional.empty();
     }
     Costs costs = commission.costs();
     Optional<Long> budget = costs.budget().filter(limit -> view.caller().canManageCases());
     return Optional.of(
         new ReviewerCard(
-            Sentence.and(commission.reviewerNames()),
+            Sentence.and(names),
             background.reviewerTelephones(review.review()),
             base + "/reviewer",
             budget

@@ -44,6 +44,7 @@ public class StaticFileServlet extends HttpServlet {
           "scrutiny",
           "returns",
           "imports",
+          "underway",
           "history",
           "learning",
           "documents",

@@ -122,9 +122,31 @@ record SetupProgress(
             ""),
         new SetupStep(
             "Invite your members",
-            "You can invite people to the roles in your policy as soon as it is approved.",
-            base + "/people",
+            "Upload or paste a list of people and their roles, once your policy is approved.",
+            base + "/people/import",
             hasMembers ? Status.COMPLETED : Status.TO_DO,
+            ""));
+  }
+
+  List<SetupStep> existingWork() {
+    return List.of(
+        new SetupStep(
+            "Add a review already under way",
+            "One page for each, with its real dates. Have your policy approved first, because the review will follow it.",
+            base + "/under-way",
+            Status.OPTIONAL,
+            ""),
+        new SetupStep(
+            "Import past reviews",
+            "From your tracker, so that reports include them.",
+            base + "/history/import/reviews",
+            Status.OPTIONAL,
+            ""),
+        new SetupStep(
+            "Import an action plan",
+            "Open actions can become tasks for their owners.",
+            base + "/history/import/actions",
+            Status.OPTIONAL,
             ""));
   }
 }

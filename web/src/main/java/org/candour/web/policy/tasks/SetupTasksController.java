@@ -61,6 +61,7 @@ public class SetupTasksController extends AbstractController {
             base + "/policy",
             progress.policySteps(),
             progress.launchSteps(),
+            progress.existingWork(),
             base + "/refer",
             open(caller)));
   }

@@ -17,12 +17,14 @@ public record SetupTasksPage(
     String policy,
     List<SetupStep> policySteps,
     List<SetupStep> launchSteps,
+    List<SetupStep> existingWork,
     String refer,
     OpenQuestions open) {
 
   public SetupTasksPage {
     policySteps = List.copyOf(policySteps);
     launchSteps = List.copyOf(launchSteps);
+    existingWork = List.copyOf(existingWork);
   }
 
   /** Returns the number of tasks that remain, other than optional ones. */

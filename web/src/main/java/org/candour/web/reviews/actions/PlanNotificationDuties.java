@@ -2,6 +2,7 @@ package org.candour.web.reviews.actions;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.StepStatus;
@@ -35,7 +36,9 @@ final class PlanNotificationDuties {
         duty.name(),
         Sentence.and(duty.recipientNames()),
         duty.owner().name(),
-        step.met().map(when -> "Completed on " + when.displayText()).orElse("Not started"),
+        step.undated()
+            ? Provenance.LABEL
+            : step.met().map(when -> "Completed on " + when.displayText()).orElse("Not started"),
         ReasonView.of(duty.rule()));
   }
 }

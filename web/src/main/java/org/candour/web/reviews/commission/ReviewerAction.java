@@ -12,6 +12,7 @@ import org.candour.web.common.Urls;
 enum ReviewerAction {
   CANDIDATE("Add a candidate", FlashMessage.CANDIDATE_RECORDED),
   APPOINT("Appoint the reviewer", FlashMessage.REVIEWER_APPOINTED),
+  INVITE("Invite the reviewer", FlashMessage.REVIEWER_APPOINTED),
   END("End the appointment", FlashMessage.REVIEWER_REMOVED),
   BUDGET("Set the budget", FlashMessage.COST_RECORDED),
   COST("Record a cost or credit", FlashMessage.COST_RECORDED),

@@ -102,6 +102,7 @@ public class ReviewerController extends AbstractController {
     return switch (selection.action()) {
       case CANDIDATE -> new CandidateForm(selection).flow();
       case APPOINT -> new AppointReviewerForm(selection).flow();
+      case INVITE -> new InviteReviewerForm(selection).flow();
       case END -> new RemoveReviewerForm(selection).flow();
       case BUDGET -> new CostForms(selection).budgetFlow();
       case COST -> new CostForms(selection).costFlow(data);
@@ -115,6 +116,7 @@ public class ReviewerController extends AbstractController {
     return switch (selection.action()) {
       case CANDIDATE -> new CandidateForm(selection).command(data);
       case APPOINT -> new AppointReviewerForm(selection).command(data, !email.isEnabled(caller));
+      case INVITE -> new InviteReviewerForm(selection).command(data, !email.isEnabled(caller));
       case END -> new RemoveReviewerForm(selection).command(data);
       case BUDGET -> new CostForms(selection).budgetCommand(data);
       case COST -> new CostForms(selection).costCommand(data);

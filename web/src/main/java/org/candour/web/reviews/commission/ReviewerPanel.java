@@ -7,6 +7,8 @@ import org.candour.application.reviews.commission.CommissionView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.web.cases.CaseHeader;
@@ -30,6 +32,7 @@ public record ReviewerPanel(List<Section> reviews) {
       String name,
       String role,
       boolean unnamed,
+      List<Uninvited> uninvited,
       boolean vacant,
       List<Link> tasks,
       List<ReviewerLine> reviewers,
@@ -45,6 +48,12 @@ public record ReviewerPanel(List<Section> reviews) {
       return !costs.lines().isEmpty() || !costUrl.isEmpty();
     }
   }
+
+  /**
+   * A reviewer who was appointed outside the service. The URL is empty unless the user can invite
+   * them.
+   */
+  public record Uninvited(String name, String inviteUrl) {}
 
   /** A present or former reviewer. */
   public record ReviewerLine(
@@ -109,6 +118,7 @@ public record ReviewerPanel(List<Section> reviews) {
         review.review().type().name(),
         review.role(),
         review.isUnnamed(),
+        uninvited(view, review.review()),
         review.isVacant() && review.isLive(),
         review.stepsOpenedByFigures().stream()
             .map(step -> Link.to(step.taskName(), base + Urls.of("task", id, step.id())))
@@ -201,5 +211,17 @@ public record ReviewerPanel(List<Section> reviews) {
     return new Tag(
         criteria.isEmpty() ? "" : "Meets " + met + " of " + criteria.size(),
         met < criteria.size() ? "yellow" : "blue");
+  }
+
+  public static List<Uninvited> uninvited(CaseView view, ReviewStatus review) {
+    String url =
+        CommissionView.canChange(view) && review.ended().isEmpty()
+            ? ReviewerAction.INVITE.url(view, review.review(), "")
+            : "";
+    return UninvitedReviewer.of(review, view.history()).stream()
+        .map(
+            reviewer ->
+                new Uninvited(reviewer.name().isEmpty() ? "The reviewer" : reviewer.name(), url))
+        .toList();
   }
 }

@@ -25,6 +25,7 @@ record ReviewerSelection(
     return switch (action) {
       case CANDIDATE, REQUEST -> review.commissions();
       case APPOINT -> review.commissions() && candidate().isPresent();
+      case INVITE -> view.canManage() && review.awaitsInvitation();
       case END -> view.canManage() && reviewer().isPresent();
       case BUDGET, COST -> view.canManage();
       case REPLY -> review.ownReview() && request().isPresent();

@@ -5,10 +5,12 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReportTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Link;
@@ -88,6 +90,13 @@ public record ReportSummary(
             : "Read the report";
     String editing =
         ReportView.awaitsEditingBy(view.caller(), status) ? "Edit the report" : reading;
+    boolean sentOutside =
+        status.state() == ReportStatus.State.DRAFT && ReportTask.wasSentOutside(review, template);
+    String draft = sentOutside ? Provenance.LABEL : "Draft";
+    String description =
+        sentOutside
+            ? "The report was sent before this review was added. You can attach a copy to the case."
+            : describe(status.state(), template.recipient());
     boolean notNeeded =
         status.state() == ReportStatus.State.DRAFT
             && template.sentAt().stream()
@@ -98,7 +107,7 @@ public record ReportSummary(
         template.recipient(),
         href,
         switch (status.state()) {
-          case DRAFT -> notNeeded ? "Not needed" : "Draft";
+          case DRAFT -> notNeeded ? "Not needed" : draft;
           case AWAITING_SIGN_OFF -> "Awaiting sign-off";
           case CHANGES_REQUESTED -> "Changes requested";
           case SIGNED_OFF -> "Signed off";
@@ -113,7 +122,7 @@ public record ReportSummary(
             ? "Your policy does not require this case to be reported to the "
                 + template.recipient()
                 + "."
-            : describe(status.state(), template.recipient()),
+            : description,
         signs ? "Sign off the report" : editing,
         signedOff,
         List.of(

@@ -45,7 +45,13 @@ class OpenQuestionsTest {
             "policy/tasks.vm",
             Page.plain("Tasks"),
             new SetupTasksPage(
-                "/here", "/p/a/policy", fresh.policySteps(), fresh.launchSteps(), "/refer", open));
+                "/here",
+                "/p/a/policy",
+                fresh.policySteps(),
+                fresh.launchSteps(),
+                fresh.existingWork(),
+                "/refer",
+                open));
     assertTrue(html.contains("name=\"at\" value=\"bodies.safeguarding-partners.quorum\""), html);
     assertTrue(html.contains("Leave it not set"), html);
     assertTrue(html.contains("You have 6 tasks left"), html);

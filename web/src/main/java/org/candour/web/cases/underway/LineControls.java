@@ -1,0 +1,72 @@
+package org.candour.web.cases.underway;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.application.common.imports.CellDate;
+import org.candour.application.common.imports.CellDateParser;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.QuestionControls;
+
+/** Controls that take an answer in one box, so that a table of dates can be typed quickly. */
+record LineControls(LocalDate today) {
+
+  Control<LocalDate> day(String name, String label) {
+    return Control.text(name)
+        .parse(
+            text -> date(text, false).flatMap(Value::moment).map(EventTime::day),
+            "“" + label + "” must be a real date, like 26/8/2026");
+  }
+
+  Control<Value> answer(String name, Field field) {
+    if (!isDate(field)) {
+      return QuestionControls.answer(name, field);
+    }
+    return Control.text(name)
+        .parse(
+            text ->
+                date(text, field.kind() == FieldKind.MOMENT)
+                    .filter(value -> field.validate(value).isEmpty()),
+            "“" + field.label() + "” must be a real date, like 26/8/2026");
+  }
+
+  static boolean isDate(Field field) {
+    return field.kind() == FieldKind.DAY || field.kind() == FieldKind.MOMENT;
+  }
+
+  static String format(LocalDate day) {
+    return day.getDayOfMonth() + "/" + day.getMonthValue() + "/" + day.getYear();
+  }
+
+  /** Reads a date as an import would, but takes no range or approximation. */
+  private Optional<Value> date(String text, boolean takesTime) {
+    try {
+      CellDate date = new CellDateParser(today, false).parse(text);
+      if (!date.qualifier().isEmpty()
+          || !date.guess().isEmpty()
+          || (date.time().isPresent() && !takesTime)) {
+        return Optional.empty();
+      }
+      if (date.time().isEmpty()) {
+        return Optional.of(date.value());
+      }
+      return date.value()
+          .moment()
+          .map(
+              when ->
+                  new Value.Moment(
+                      new AtInstant(
+                          when.day()
+                              .atTime(date.time().get())
+                              .atZone(LondonTime.LONDON)
+                              .toInstant())));
+    } catch (CellDateParser.InvalidDateException invalid) {
+      return Optional.empty();
+    }
+  }
+}
