@@ -12,6 +12,7 @@ public sealed interface HistoryEvent extends JournalEvent {
    * Rows of a file were imported.
    *
    * @param reviews the ids of the past reviews that were added or changed
+   * @param rows 0 if no file was read, and earlier rows were continued as a case or as actions
    */
   @Stored("history-imported")
   record HistoryImported(List<String> reviews, int rows) implements HistoryEvent {

@@ -17,7 +17,7 @@ import org.candour.engine.progress.FirstLimit;
  * @param concept its type in the vocabulary that all partnerships share
  * @param limit its first time limit; empty if the policy sets none
  * @param signedOff when its report was last signed off, once every sign-off has been given
- * @param ended always present if it is imported
+ * @param ended empty while it is under way
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed
  * @param furtherSubjects how many people its case is about, besides the first
@@ -87,7 +87,9 @@ public record ReviewSummary(
   public enum Kind {
     REVIEW,
     MATTER,
-    IMPORTED
+    IMPORTED,
+    /** Imported recommendations and actions whose review is a case, or is not named. */
+    IMPORTED_PLAN
   }
 
   /**
@@ -116,7 +118,11 @@ public record ReviewSummary(
       String phase, String stage, Optional<ClockSnapshot> clock, LocalDate since) {}
 
   public boolean imported() {
-    return kind == Kind.IMPORTED;
+    return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
+  }
+
+  public boolean countsAsReview() {
+    return kind == Kind.REVIEW || kind == Kind.IMPORTED;
   }
 
   public boolean isRunning() {

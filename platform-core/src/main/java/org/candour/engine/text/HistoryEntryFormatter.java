@@ -9,6 +9,10 @@ final class HistoryEntryFormatter {
 
   static String title(HistoryEvent event) {
     if (event instanceof HistoryEvent.HistoryImported imported) {
+      if (imported.rows() == 0) {
+        return "Imported work continued in this service: "
+            + Plural.groupedCount(imported.reviews().size(), "past review");
+      }
       return "History imported: "
           + Plural.groupedCount(imported.rows(), "row")
           + " for "

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.journal.ActionPlanEvent;
@@ -23,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
   private static final String REVIEW =
       "id, reference, review_type, outcome, received_on, decided_on, reported_on, signed_off_on,"
-          + " published_on, ended_on, approximate, themes, imported_on";
+          + " published_on, ended_on, approximate, themes, imported_on, state, continued_in";
   private static final String ITEM =
       "review_id, id, position, kind, parent, themes, good_practice, agency, status, due_on, done_on,"
-          + " effect, checked_on";
+          + " effect, checked_on, tracked_in, tracked_as";
   private static final String REVIEW_TEXT = ", title, notes, source";
   private static final String ITEM_TEXT = ", number, wording, notes, source";
 
@@ -71,6 +72,8 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
         dates.approximate(),
         String.join(",", review.themes()),
         review.imported(),
+        review.state().name(),
+        review.continuedIn().map(LiveCase::id).orElse(""),
         review.title(),
         review.notes(),
         review.source());
@@ -95,6 +98,8 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
         progress.done().orElse(null),
         progress.effect().map(Enum::name).orElse(null),
         progress.checked().orElse(null),
+        item.tracked().map(tracked -> tracked.in().id()).orElse(""),
+        item.tracked().map(PastItem.Tracked::action).orElse(""),
         item.number(),
         item.text(),
         item.notes(),
@@ -139,6 +144,7 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
                 "select "
                     + ITEM
                     + (text ? ITEM_TEXT : "")
+                    + linkedReference("past_item", "tracked_in")
                     + " from past_item where partnership = ?"
                     + (condition.isEmpty()
                         ? ""
@@ -157,6 +163,7 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
         "select "
             + REVIEW
             + (text ? REVIEW_TEXT : "")
+            + linkedReference("past_review", "continued_in")
             + " from past_review where partnership = ?"
             + condition
             + " order by received_on desc, reference",
@@ -184,10 +191,13 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
         text ? row.getString("notes") : "",
         text ? row.getString("source") : "",
         row.getObject("imported_on", LocalDate.class),
-        items);
+        items,
+        PastReview.State.valueOf(row.getString("state")),
+        linked(row, "continued_in"));
   }
 
   private static PastItem item(ResultSet row, boolean text) throws SQLException {
+    String action = row.getString("tracked_as");
     return new PastItem(
         row.getString("id"),
         PastItem.Kind.valueOf(row.getString("kind")),
@@ -205,7 +215,21 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
                 .map(ActionPlanEvent.ImpactChecked.Result::valueOf),
             day(row, "checked_on")),
         text ? row.getString("notes") : "",
-        text ? row.getString("source") : "");
+        text ? row.getString("source") : "",
+        linked(row, "tracked_in").map(in -> new PastItem.Tracked(in, action)));
+  }
+
+  /** Selects the reference of the case that a column names, unless it was opened by mistake. */
+  private static String linkedReference(String table, String column) {
+    return ", (select c.reference from review_case c where c.partnership = %s.partnership"
+            .formatted(table)
+        + " and c.id = %s and c.status <> 'opened-by-mistake') as linked".formatted(column);
+  }
+
+  private static Optional<LiveCase> linked(ResultSet row, String column) throws SQLException {
+    String id = row.getString(column);
+    return Optional.ofNullable(row.getString("linked"))
+        .map(reference -> new LiveCase(id, reference));
   }
 
   private static Optional<LocalDate> day(ResultSet row, String column) throws SQLException {

@@ -41,7 +41,7 @@ public record Viewpoint(
   }
 
   public List<ReviewSummary> reviews() {
-    return rows().stream().filter(row -> row.kind() != ReviewSummary.Kind.MATTER).toList();
+    return rows().stream().filter(ReviewSummary::countsAsReview).toList();
   }
 
   public Viewpoint asAt(LocalDate day) {

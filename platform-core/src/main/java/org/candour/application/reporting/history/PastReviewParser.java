@@ -134,7 +134,9 @@ final class PastReviewParser {
         cells.notes(old.notes()),
         cells.source(),
         LondonTime.dayOf(target.now()),
-        old.items());
+        old.items(),
+        old.state(),
+        old.continuedIn());
   }
 
   /** A sheet without a column for the type holds one type, which the user selects. */

@@ -46,9 +46,7 @@ final class DraftContext {
   }
 
   List<ReviewSummary> reviews(PeriodReportTemplate.Section section) {
-    return covered(section).stream()
-        .filter(row -> row.kind() != ReviewSummary.Kind.MATTER)
-        .toList();
+    return covered(section).stream().filter(ReviewSummary::countsAsReview).toList();
   }
 
   ReportTable.Line line(List<CountedRow> sources, String... cells) {

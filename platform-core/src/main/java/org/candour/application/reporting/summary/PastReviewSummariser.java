@@ -28,7 +28,7 @@ public record PastReviewSummariser(PartnershipData data) {
         review.id(),
         review.reference(),
         "",
-        ReviewSummary.Kind.IMPORTED,
+        review.countsAsReview() ? ReviewSummary.Kind.IMPORTED : ReviewSummary.Kind.IMPORTED_PLAN,
         review.type(),
         type.map(ReviewType::name).orElse(review.type()),
         type.map(ReviewType::concept).orElse(""),
@@ -47,7 +47,7 @@ public record PastReviewSummariser(PartnershipData data) {
                                 known, dates.received(), Optional.of(met), data.calendar()))),
         dates.signedOff(),
         dates.published(),
-        Optional.of(dates.end()),
+        review.isUnderWay() ? Optional.empty() : Optional.of(dates.end()),
         Optional.empty(),
         review.items(PastItem.Kind.RECOMMENDATION).stream()
             .map(item -> new RecommendationSummary(item.id(), dates.learned(), Optional.empty()))

@@ -57,7 +57,7 @@ public final class ReviewSummaries {
 
   /** Returns the live and imported reviews, except those closed by a conflict of interest. */
   public List<ReviewSummary> reviews() {
-    return counted().stream().filter(row -> row.kind() != ReviewSummary.Kind.MATTER).toList();
+    return counted().stream().filter(ReviewSummary::countsAsReview).toList();
   }
 
   /** Returns the reviews and matters, except those closed by a conflict of interest. */

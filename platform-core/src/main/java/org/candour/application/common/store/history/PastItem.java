@@ -15,6 +15,7 @@ import org.candour.engine.summary.ActionSummary;
  * @param goodPractice whether a finding is of good practice
  * @param notes its progress and evidence, and the words of cells that are not a date or an agency
  * @param source the sheet and row that it came from
+ * @param tracked the ordinary action that it has become
  */
 public record PastItem(
     String id,
@@ -26,18 +27,69 @@ public record PastItem(
     boolean goodPractice,
     Progress progress,
     String notes,
-    String source) {
+    String source,
+    Optional<Tracked> tracked) {
   public PastItem {
     themes = List.copyOf(themes);
   }
 
+  /** Creates an item that is only history. */
+  public PastItem(
+      String id,
+      Kind kind,
+      String number,
+      String parent,
+      String text,
+      List<String> themes,
+      boolean goodPractice,
+      Progress progress,
+      String notes,
+      String source) {
+    this(
+        id,
+        kind,
+        number,
+        parent,
+        text,
+        themes,
+        goodPractice,
+        progress,
+        notes,
+        source,
+        Optional.empty());
+  }
+
+  /** An ordinary action, by its case or matter and its id there. */
+  public record Tracked(LiveCase in, String action) {}
+
+  /** Returns whether it is an open action that no one has as a task. */
+  public boolean isOpenAndUntracked() {
+    return progress.status().isOpen() && tracked.isEmpty();
+  }
+
+  public PastItem trackedAs(Tracked action) {
+    return new PastItem(
+        id,
+        kind,
+        number,
+        parent,
+        text,
+        themes,
+        goodPractice,
+        progress,
+        notes,
+        source,
+        Optional.of(action));
+  }
+
   PastItem withText(String other) {
     return new PastItem(
-        id, kind, number, parent, other, themes, goodPractice, progress, notes, source);
+        id, kind, number, parent, other, themes, goodPractice, progress, notes, source, tracked);
   }
 
   PastItem withoutParent() {
-    return new PastItem(id, kind, number, "", text, themes, goodPractice, progress, notes, source);
+    return new PastItem(
+        id, kind, number, "", text, themes, goodPractice, progress, notes, source, tracked);
   }
 
   /** What an item is. The constants' names are stored. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param outcome the id of the option decided
  * @param themes the ids of its themes
  * @param source the sheet and row that it came from
+ * @param continuedIn the case that is counted in its place
  */
 public record PastReview(
     String id,
@@ -28,13 +29,79 @@ public record PastReview(
     String notes,
     String source,
     LocalDate imported,
-    List<PastItem> items) {
+    List<PastItem> items,
+    State state,
+    Optional<LiveCase> continuedIn) {
   /** The most characters in a title. */
   public static final int LONGEST_TITLE = 200;
 
   public PastReview {
     themes = List.copyOf(themes);
     items = List.copyOf(items);
+  }
+
+  /** Creates a review that has finished. */
+  public PastReview(
+      String id,
+      String reference,
+      String type,
+      String title,
+      String outcome,
+      Dates dates,
+      List<String> themes,
+      String notes,
+      String source,
+      LocalDate imported,
+      List<PastItem> items) {
+    this(
+        id,
+        reference,
+        type,
+        title,
+        outcome,
+        dates,
+        themes,
+        notes,
+        source,
+        imported,
+        items,
+        State.FINISHED,
+        Optional.empty());
+  }
+
+  /** How far a review had come when it was imported. The constants' names are stored. */
+  public enum State {
+    FINISHED,
+    UNFINISHED,
+    /** No review was imported. It holds the plan of a live case, or plans that name no review. */
+    PLAN_ONLY
+  }
+
+  /** Returns whether it counts as a review. Its items count either way. */
+  public boolean countsAsReview() {
+    return state != State.PLAN_ONLY && continuedIn.isEmpty();
+  }
+
+  /** Returns whether it is unfinished, and no case has taken it over. */
+  public boolean isUnderWay() {
+    return state == State.UNFINISHED && continuedIn.isEmpty();
+  }
+
+  public PastReview continuedBy(LiveCase live) {
+    return new PastReview(
+        id,
+        reference,
+        type,
+        title,
+        outcome,
+        dates,
+        themes,
+        notes,
+        source,
+        imported,
+        items,
+        state,
+        Optional.of(live));
   }
 
   /**
@@ -97,10 +164,9 @@ public record PastReview(
         .toList();
   }
 
+  /** Returns the open actions that have not become ordinary actions. */
   public List<PastItem> openActions() {
-    return items(PastItem.Kind.ACTION).stream()
-        .filter(action -> action.progress().status().isOpen())
-        .toList();
+    return items(PastItem.Kind.ACTION).stream().filter(PastItem::isOpenAndUntracked).toList();
   }
 
   /** Returns a copy without an item. The actions of a recommendation then answer none. */
@@ -128,11 +194,25 @@ public record PastReview(
         notes,
         source,
         imported,
-        changed);
+        changed,
+        state,
+        continuedIn);
   }
 
   public PastReview withItems(List<PastItem> others) {
     return new PastReview(
-        id, reference, type, title, outcome, dates, themes, notes, source, imported, others);
+        id,
+        reference,
+        type,
+        title,
+        outcome,
+        dates,
+        themes,
+        notes,
+        source,
+        imported,
+        others,
+        state,
+        continuedIn);
   }
 }
