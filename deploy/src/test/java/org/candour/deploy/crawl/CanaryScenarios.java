@@ -146,6 +146,25 @@ final class CanaryScenarios {
     return mk;
   }
 
+  /** A review added while under way, which an agency with no part in it must not see. */
+  CanaryCase underWay() {
+    CanaryCase mk = new CanaryCase(users, "mk-together");
+    mk.cast(UNIT, "grace-adeyemi");
+    mk.cast(SCRUTINEER, "imran-qureshi");
+    mk.cast(NOT_INVOLVED, "colin-west");
+    JsonNode added =
+        mk.post(
+            UNIT,
+            mk.api() + "/under-way",
+            "{'type': 'child-rapid-review', 'agency': 'mkuh', 'received': '%s', 'ownReference': '$REVIEW_UNDER_WAY',"
+                + " 'facts': {'subject': 'child', 'subject-name': 'Kieran Maddox'}}",
+            day(-30));
+    mk.remember("reference", added.path("reference").asText());
+    mk.remember("review", "review-1");
+    mk.remember("type", "child-rapid-review");
+    return mk;
+  }
+
   CanaryCase auditOfCaseFiles() {
     return CanaryAudits.ofCaseFiles(users);
   }

@@ -68,6 +68,7 @@ class ConfidentialityIT {
       crawl(scenarios.auditOfCaseFiles());
       crawl(scenarios.selfAssessment());
       crawl(scenarios.published());
+      crawl(scenarios.underWay());
       playDudley();
       crawl(scenarios.stockport());
       crawl(scenarios.kent());

@@ -318,6 +318,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("record-facts:facts", story.fact());
     all.put("correct:field", "withdrawn"); // takes no value, and is refused for a referral
     all.put("received", "");
+    all.put("ReviewUnderWay:received", "2026-01-05");
+    all.put("ReviewUnderWay:date", "2026-01-06");
+    all.put("under-way:from", "");
     all.put("stage", "");
     all.put("ended", "");
     all.put("asked", "yes");

@@ -94,7 +94,8 @@ public final class CaseSummariser {
             .option(outcome.option())
             .map(option -> Set.copyOf(option.concepts()))
             .orElse(Set.of()),
-        Optional.of(outcome.decided().day()));
+        Optional.of(outcome.decided().day()),
+        outcome.decision().doneOutside());
   }
 
   private ReviewSummary.Position position(ReviewStatus review, ReviewProgress progress) {

@@ -100,9 +100,18 @@ public record ReviewSummary(
    * @param day empty if an import gave only the outcome
    */
   public record Decision(
-      String option, String label, Set<String> concepts, Optional<LocalDate> day) {
+      String option,
+      String label,
+      Set<String> concepts,
+      Optional<LocalDate> day,
+      boolean doneOutside) {
     public Decision {
       concepts = Set.copyOf(concepts);
+    }
+
+    /** Creates a decision that was not entered with a review already under way. */
+    public Decision(String option, String label, Set<String> concepts, Optional<LocalDate> day) {
+      this(option, label, concepts, day, false);
     }
   }
 

@@ -10,6 +10,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 
@@ -52,7 +53,7 @@ public record UnderWayCase(
         || stages.stream()
             .skip(stages.indexOf(stage) + 1L)
             .flatMap(later -> later.steps().stream())
-            .anyMatch(step -> work.of(step).isPresent());
+            .anyMatch(step -> work.of(step).isPresent() && !isSideTask(step));
   }
 
   /**
@@ -60,13 +61,12 @@ public record UnderWayCase(
    */
   public boolean isAhead(UnderWayOutline.Stage stage) {
     return ReviewOutcome.of(review()).isPresent()
-        && stage.equals(outline.stages().get(outline.stages().size() - 1))
+        && outline.stages().stream()
+            .limit(outline.stages().indexOf(stage))
+            .anyMatch(earlier -> !hasPassed(earlier))
         && stage.steps().stream()
             .filter(this::offers)
-            .allMatch(
-                listed ->
-                    listed.pathwayIn(assessment).step(listed.step().id()).orElseThrow().state()
-                        == StepStatus.State.WAITS);
+            .allMatch(listed -> status(listed).state() == StepStatus.State.WAITS);
   }
 
   /** Returns the first deadline of each step that is still owed, soonest first. */
@@ -89,5 +89,14 @@ public record UnderWayCase(
   public List<Task> tasks() {
     return new CaseTasks(caseFile, assessment)
         .all().stream().filter(task -> task.isCurrent(assessment.about())).toList();
+  }
+
+  private StepStatus status(ListedStep listed) {
+    return listed.pathwayIn(assessment).step(listed.step().id()).orElseThrow();
+  }
+
+  private boolean isSideTask(ListedStep listed) {
+    return ReviewProgress.stagesOf(outline.type()).values().stream()
+        .noneMatch(steps -> steps.contains(listed.step()));
   }
 }

@@ -191,14 +191,16 @@ public final class UnderWayOutline {
    */
   private int stageOf(Step step, List<List<Step>> declared) {
     int found = 0;
+    boolean accompanied = false;
     for (int index = 0; index < declared.size(); index++) {
       for (Step staged : declared.get(index)) {
         if (staged.id().equals(step.id())) {
           return index;
         }
-        if (type.precedes(staged.id(), step.id()) || openTogether(staged, step)) {
+        if (type.precedes(staged.id(), step.id()) || (!accompanied && openTogether(staged, step))) {
           found = index;
         }
+        accompanied |= openTogether(staged, step);
       }
     }
     return found;

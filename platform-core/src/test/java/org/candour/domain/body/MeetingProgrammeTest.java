@@ -60,6 +60,7 @@ class MeetingProgrammeTest {
         .on(
             LocalDate.parse(today),
             SINCE,
+            Optional.empty(),
             Arrays.stream(meetings).map(MeetingProgrammeTest::held).toList(),
             occasions,
             live,
@@ -198,7 +199,14 @@ class MeetingProgrammeTest {
       assertEquals(
           "OPEN 2026-11-30",
           describe(
-              late.on(LocalDate.parse("2026-08-01"), SINCE, List.of(), occasions, live, CALENDAR)));
+              late.on(
+                  LocalDate.parse("2026-08-01"),
+                  SINCE,
+                  Optional.empty(),
+                  List.of(),
+                  occasions,
+                  live,
+                  CALENDAR)));
     }
   }
 
@@ -286,5 +294,33 @@ class MeetingProgrammeTest {
   void has_periods_that_divide_a_year_exactly() {
     assertThrows(IllegalArgumentException.class, () -> new CalendarCycle(5, Month.JANUARY));
     assertThrows(IllegalArgumentException.class, () -> new InMonths(Set.of(), false));
+  }
+
+  @Test
+  void starts_with_the_first_whole_period_of_a_new_group() {
+    Frequency twoMonthly =
+        new CalendarPeriodFrequency(1, new CalendarCycle(2, Month.JANUARY), "two months");
+    Frequency inMonths = new InMonths(Set.of(Month.DECEMBER, Month.MARCH), false);
+    assertEquals("2027-02-28", firstDue(twoMonthly, "2026-12-29"));
+    assertEquals("2027-03-31", firstDue(inMonths, "2026-12-29"));
+    assertEquals(
+        "2026-12-31", firstDue(twoMonthly, "2026-11-01"), "a new version excuses no older group");
+    assertEquals("2026-12-31", firstDue(inMonths, "2026-12-01"));
+  }
+
+  private String firstDue(Frequency frequency, String formed) {
+    LocalDate today = LocalDate.parse("2026-12-29");
+    return new MeetingProgramme(RULE, frequency, Optional.empty(), Optional.empty())
+        .on(
+            today,
+            today,
+            Optional.of(LocalDate.parse(formed)),
+            List.of(),
+            occasions,
+            live,
+            CALENDAR)
+        .get(0)
+        .by()
+        .toString();
   }
 }

@@ -17,6 +17,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reporting.history.PastReviewContinuation;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.underway.PastWork;
 import org.candour.engine.underway.PastWorkRecorder;
@@ -90,6 +91,9 @@ public record UnderWayService(CommandRunner runner, QueryRunner queries) {
             .row();
     // Allocating the reference has made any concurrent copy of this command wait.
     new DuplicateReviewCheck(context.request(), built).requireNoneBut(id);
+    command
+        .continues()
+        .ifPresent(past -> new PastReviewContinuation(context).markContinued(past, row));
     return new CommandRunner.Written<>(
         CaseService.currentView(
             context.request(), context.request().open(row.reference()).orElseThrow()),

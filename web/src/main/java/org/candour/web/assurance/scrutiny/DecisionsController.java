@@ -17,6 +17,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.comparison.Years;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.http.RateLimit;
@@ -86,7 +87,10 @@ public class DecisionsController extends AbstractController {
                 ? ""
                 : WorkspaceUrls.base(caller) + "/" + review.path()),
         LondonTime.format(review.received()),
-        review.decision().map(ReviewSummary.Decision::label).orElse("Awaiting a decision"),
+        review
+            .decision()
+            .map(made -> made.label() + (made.doneOutside() ? ". " + Provenance.LABEL : ""))
+            .orElse("Awaiting a decision"),
         review
             .limit()
             .flatMap(

@@ -1,0 +1,351 @@
+package org.candour.deploy.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
+import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
+import static org.candour.deploy.admin.PolicyEditingFixture.done;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AddReviewUnderWay;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.reviews.commission.CommissionView;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PastStep;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UninvitedReviewer;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewProgress;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A review that began before its partnership opened")
+class ReviewUnderWayTest {
+  private static final String REVIEW = "review-1";
+  private static final PersonId STAFF = new PersonId("staff");
+  private static final PastStep NOTIFIED = step("panel-notified", "2026-08-28", "");
+  private static final PastStep DECIDED = step("decision", "2026-09-15", "local-review");
+  private static final PastStep SENT = step("outcome-sent", "2026-09-17", "");
+  private static final PastStep APPOINTED =
+      new PastStep(
+          "reviewer-appointed",
+          false,
+          LocalDate.of(2026, 10, 12),
+          Optional.empty(),
+          Map.of(PastStep.APPOINTEE, new Value.Text("Stuart Eze")));
+
+  private static InstallationFixture own;
+  private static PolicyEditingFixture office;
+  private static Casework casework;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.create();
+    office = PolicyEditingFixture.begun(own, "northshire");
+    casework = office.casework();
+    for (PersonId person : List.of(BEN, STAFF)) {
+      done(
+          casework
+              .people()
+              .execute(
+                  office.user(ANN),
+                  new PersonCommand.NamePerson(
+                      person,
+                      "Sam " + person.value(),
+                      Optional.of(person.value() + "@example.org")),
+                  CommandOptions.now()));
+    }
+    done(
+        casework
+            .people()
+            .execute(
+                office.user(ANN),
+                new AppointmentCommand.Appoint(
+                    STAFF,
+                    "police-force",
+                    new WorksFor("police-force"),
+                    LocalDate.of(2026, 1, 1),
+                    Optional.empty(),
+                    Map.of()),
+                CommandOptions.now()));
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  @Test
+  void has_its_true_deadlines_and_no_breach() {
+    CaseView added = done(add(command("Kieran Maddox", NOTIFIED, DECIDED, SENT, APPOINTED)));
+    assertThat(ReviewProgress.of(review(added), office.now()).clock().orElseThrow().due())
+        .isEqualTo("2027-03-15");
+    assertThat(FirstLimit.of(review(added)).orElseThrow().met().orElseThrow().used()).isEqualTo(15);
+    assertThat(status(added, "decision").doneOutside()).isTrue();
+    assertThat(added.history()).allMatch(JournalEntry::effective);
+    assertThat(added.tasks())
+        .extracting(task -> task.task().step())
+        .contains("terms-drafted")
+        .doesNotContain("agency-facts", "decision", "outcome-sent");
+  }
+
+  @Test
+  void sends_no_email_although_a_referral_does() {
+    int before = emails();
+    CaseView added = done(add(command("Quiet Arrival", NOTIFIED, DECIDED)));
+    casework.reminders().enqueue(office.partnership());
+    assertThat(emails()).isEqualTo(before);
+    done(casework.cases().refer(office.user(ANN), referral("Loud Arrival"), CommandOptions.now()));
+    assertThat(emails()).isGreaterThan(before);
+    assertThat(added.tasks()).isNotEmpty();
+  }
+
+  @Test
+  void gives_a_ticked_step_no_date_and_keeps_it_done_when_agencies_are_named() {
+    CaseView added = done(add(command("Tia Brook", NOTIFIED, DECIDED)));
+    CaseView named = execute(added, new AgencyCommand.NameAgencies(REVIEW, Set.of("police-force")));
+    StepStatus returns = status(named, "agency-facts");
+    assertThat(returns.state()).isEqualTo(StepStatus.State.MET);
+    assertThat(returns.knownDate()).isEmpty();
+    assertThat(returns.due()).isEmpty();
+    OnDate day = new OnDate(LocalDate.of(2026, 9, 8));
+    CaseView corrected =
+        execute(
+            added,
+            new CorrectionCommand.Correct(
+                returns.sequence().orElseThrow(),
+                CorrectionEvent.Corrected.HAPPENED,
+                new Value.Moment(day)));
+    assertThat(status(corrected, "agency-facts").knownDate()).contains(day);
+  }
+
+  @Test
+  void is_refused_with_dates_or_outcomes_that_cannot_be_true() {
+    assertThat(refusal(step("decision", "2026-12-22", "none")))
+        .contains("must not be in the future");
+    assertThat(refusal(step("decision", "2026-08-25", "none")))
+        .contains("cannot be before the referral");
+    assertThat(refusal(step("panel-notified", "2025-08-28", "")))
+        .contains("cannot be before the incident");
+    assertThat(refusal(DECIDED, step("draft-report", "2026-09-14", "")))
+        .contains("cannot be before “Decision recorded”");
+    assertThat(refusal(step("decision", "2026-09-15", "none"), APPOINTED))
+        .contains("does not follow from the outcomes");
+    assertThat(refusal(APPOINTED)).contains("depends on “Decision recorded”");
+    assertThat(refusal(step("decision", "2026-09-15", ""))).contains("Select the outcome");
+    assertThat(refusal(DECIDED, DECIDED)).contains("listed twice");
+    assertThat(refusal(step("lunch", "2026-09-15", ""))).contains("is not a step");
+  }
+
+  @Test
+  void is_added_once_unless_the_first_was_a_mistake() {
+    CaseView first = done(add(command("Twice Over")));
+    assertThat(messages(add(command("twice OVER", NOTIFIED))))
+        .contains("already been added, as " + first.reference());
+    execute(first, new ReviewCommand.SetAside(Optional.empty(), "Wrong dates."));
+    done(add(command("Twice Over", NOTIFIED)));
+  }
+
+  @Test
+  void continues_an_imported_review_once() {
+    PastReview past =
+        new PastReview(
+            Ids.next(office.now()),
+            "RR 2026/07",
+            "rapid-review",
+            "Child K",
+            "local-review",
+            new PastReview.Dates(
+                LocalDate.of(2026, 8, 26),
+                Optional.of(LocalDate.of(2026, 9, 15)),
+                Optional.of(LocalDate.of(2026, 9, 17)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()),
+            List.of(),
+            "",
+            "",
+            LocalDate.of(2026, 12, 21),
+            List.of());
+    own.store()
+        .inTransaction(
+            tx -> {
+              tx.repository(HistoryRepository.class).save(office.partnership(), List.of(past));
+              return past;
+            });
+    Function<String, AddReviewUnderWay> continuing =
+        name ->
+            new AddReviewUnderWay(
+                referral(name),
+                past.dates().received(),
+                List.of(),
+                List.of(),
+                Optional.of(past.id()));
+    done(add(continuing.apply("Omar Reed")));
+    assertThat(messages(add(continuing.apply("Una Vale")))).contains("is already a case");
+  }
+
+  @Test
+  void is_for_the_business_unit_only() {
+    AddReviewUnderWay command = command("Not Mine");
+    assertThat(casework.underWay().preview(office.user(STAFF), command)).isEmpty();
+    assertThat(messages(casework.underWay().add(office.user(STAFF), command, CommandOptions.now())))
+        .contains("Only the business unit");
+  }
+
+  @Test
+  void invites_its_reviewer_only_when_asked_and_only_once() {
+    CaseView added = done(add(command("Ivy Lane", DECIDED, APPOINTED)));
+    assertThat(added.assessment().findings()).as("a blank earlier step is only a task").isEmpty();
+    assertThat(UninvitedReviewer.of(review(added), added.history()))
+        .contains(new UninvitedReviewer("Stuart Eze"));
+    assertThat(messages(invite(added, "stuart"))).contains("email address");
+    assertThat(done(invite(added, "stuart@example.org")).link()).isPresent();
+    assertThat(messages(invite(added, "other@example.org"))).contains("no reviewer waiting");
+  }
+
+  @Test
+  void can_have_its_reviewers_name_erased() {
+    CaseView added = done(add(command("Eli Stone", DECIDED, APPOINTED)));
+    long entry = status(added, APPOINTED.step()).sequence().orElseThrow();
+    CaseView erased =
+        execute(
+            added,
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(entry, PastStep.APPOINTEE)),
+                "Wrong person."));
+    assertThat(erased.history().toString()).doesNotContain("Stuart Eze");
+    assertThat(status(erased, APPOINTED.step()).doneOutside()).isTrue();
+  }
+
+  @Test
+  void is_covered_by_the_policy_in_force_when_the_first_case_was_recorded() {
+    PolicyEditingFixture opened = PolicyEditingFixture.begun(own, "southshire");
+    int adopted = opened.approved(opened.renamed(), LocalDate.of(2026, 12, 22)).version();
+    PolicyEditingFixture live = opened.later(1);
+    ReviewStatus first = referredOn15December(live);
+    assertThat(first.version()).isEqualTo(adopted);
+    assertThat(FirstLimit.of(first).orElseThrow().due()).isEqualTo("2027-01-08");
+    live.approved(live.renamed(), LocalDate.of(2026, 12, 23));
+    assertThat(referredOn15December(live.later(1)).version()).isEqualTo(adopted);
+  }
+
+  private static ReviewStatus referredOn15December(PolicyEditingFixture at) {
+    return review(
+        done(
+            at.casework()
+                .cases()
+                .refer(
+                    at.user(ANN),
+                    referral("Early Bird"),
+                    CommandOptions.now().reportedAt(new OnDate(LocalDate.of(2026, 12, 15))))));
+  }
+
+  private static Outcome<CommissionView> invite(CaseView view, String address) {
+    return casework
+        .commissions()
+        .execute(
+            office.user(ANN),
+            view.reference(),
+            new CommissionCommand.InviteReviewer(REVIEW, "Stuart Eze", address, true),
+            CommandOptions.now());
+  }
+
+  private static int emails() {
+    return own.store()
+        .inTransaction(
+            tx -> tx.repository(OutboxRepository.class).since(office.partnership(), Instant.EPOCH))
+        .size();
+  }
+
+  private static PastStep step(String id, String day, String outcome) {
+    return new PastStep(
+        id,
+        false,
+        LocalDate.parse(day),
+        Optional.of(outcome).filter(given -> !given.isEmpty()),
+        Map.of());
+  }
+
+  private static ReferralCommand.Refer referral(String name) {
+    return new ReferralCommand.Refer(
+        "rapid-review",
+        "council",
+        Map.of(
+            "person-name",
+            new Value.Text(name),
+            "incident-on",
+            new Value.Moment(new OnDate(LocalDate.of(2026, 8, 24)))),
+        Map.of());
+  }
+
+  private static AddReviewUnderWay command(String name, PastStep... steps) {
+    return new AddReviewUnderWay(
+        referral(name),
+        LocalDate.of(2026, 8, 26),
+        List.of(steps),
+        List.of("Agency returns"),
+        Optional.empty());
+  }
+
+  private static Outcome<CaseView> add(AddReviewUnderWay command) {
+    return casework.underWay().add(office.user(ANN), command, CommandOptions.now());
+  }
+
+  private static CaseView execute(CaseView view, CaseCommand command) {
+    return done(
+        casework
+            .cases()
+            .execute(office.user(ANN), view.reference(), command, CommandOptions.now()));
+  }
+
+  private static String refusal(PastStep... steps) {
+    return messages(add(command("Never Added", steps)));
+  }
+
+  private static String messages(Outcome<?> outcome) {
+    return ((Outcome.Refused<?>) outcome)
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
+  }
+
+  private static ReviewStatus review(CaseView view) {
+    return view.assessment().reviews().get(0);
+  }
+
+  private static StepStatus status(CaseView view, String step) {
+    return review(view).step(step).orElseThrow();
+  }
+}
