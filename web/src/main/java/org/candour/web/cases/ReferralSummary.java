@@ -3,7 +3,9 @@ package org.candour.web.cases;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -32,7 +34,7 @@ public record ReferralSummary(String question, String text, String href) {
       KnownEntry referral, ReviewStatus review, CaseView view, String href) {
     return Incident.account(view, review, referral.event().answers())
         .map(account -> new ReferralSummary(account.question(), shorten(account.text()), href))
-        .orElse(new ReferralSummary("", "", href));
+        .orElse(new ReferralSummary("", referral.isOutside() ? addedUnderWay(referral) : "", href));
   }
 
   private static String shorten(String text) {
@@ -42,5 +44,17 @@ public record ReferralSummary(String question, String text, String href) {
     int limit = text.offsetByCodePoints(0, LONGEST);
     int space = text.lastIndexOf(' ', limit);
     return text.substring(0, space > LONGEST / 2 ? space : limit) + "…";
+  }
+
+  private static String addedUnderWay(KnownEntry referral) {
+    String reference =
+        Optional.ofNullable(referral.event().answers().get(ReviewEvent.ReviewOpened.OWN_REFERENCE))
+            .map(own -> " Earlier reference: " + own.displayText() + ".")
+            .orElse("");
+    return "This review was already under way when it was added on %s. The steps before then are marked “%s”.%s"
+        .formatted(
+            LondonTime.format(LondonTime.dayOf(referral.entry().metadata().recorded())),
+            Provenance.LABEL,
+            reference);
   }
 }

@@ -65,6 +65,14 @@ final class ReturnRequestHandler {
   }
 
   private RequestReceipt request(ReturnRequestCommand.RequestReturns request) {
+    if (step().doneOutside()) {
+      throw RollbackException.refused(
+          Reason.integrity("agencies", "These returns were collected outside Candour.")
+              .withRemedy(
+                  "To ask for more, first withdraw “"
+                      + step().step().doneName()
+                      + "” under History."));
+    }
     Set<String> alreadyAsked = step().agencies();
     Set<String> outstandingBefore = outstanding();
     Optional<StepStatus> requestStep = review().openRequestFor(command.step());

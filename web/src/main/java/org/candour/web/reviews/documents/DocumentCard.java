@@ -3,8 +3,10 @@ package org.candour.web.reviews.documents;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.documents.DocumentView;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
 
 /**
  * One document of a review, with its status.
@@ -23,7 +25,7 @@ public record DocumentCard(
         document.document().name(),
         DocumentUrls.page(
             view.caller(), view.reference(), document.review(), document.document().id()),
-        document.document().step().owner().displayText(),
+        awaited(view, document),
         (current.isEmpty() ? document.latest().stream() : current.stream())
             .map(version -> VersionLine.of(view, version))
             .toList(),
@@ -44,5 +46,16 @@ public record DocumentCard(
     String answers =
         document.unanswered() == 0 ? "all answered." : document.unanswered() + " not answered.";
     return deadline + " " + Plural.count(count, "comment") + ", " + answers;
+  }
+
+  private static String awaited(CaseView view, DocumentView document) {
+    Step step = document.document().step();
+    boolean doneOutside =
+        view.assessment()
+            .review(document.review())
+            .flatMap(review -> review.step(step.id()))
+            .filter(StepStatus::doneOutside)
+            .isPresent();
+    return doneOutside ? "a copy of what was done outside Candour" : step.owner().displayText();
   }
 }
