@@ -20,6 +20,7 @@ class ReviewUnderWayIT extends BrowserTest {
     user.signInAs("Diane Whitlock");
     user.open("/under-way/practice-review");
     user.answer("fact-child-name", "Kieran Maddox");
+    user.answer("fact-panel-notified", "no");
     user.press("Add another person");
     user.answer("other-0-name", "Kayla Maddox");
     user.answer("agency", "county-council");
