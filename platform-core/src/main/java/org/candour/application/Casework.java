@@ -41,6 +41,7 @@ import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.people.InvitationAcceptance;
+import org.candour.application.people.PendingInvitationService;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.auth.FormDraftService;
 import org.candour.application.people.organisations.OrganisationService;
@@ -215,6 +216,11 @@ public class Casework {
   @Produces
   public InvitationAcceptance invitationAcceptance() {
     return new InvitationAcceptance(runner);
+  }
+
+  @Produces
+  public PendingInvitationService pendingInvitations() {
+    return new PendingInvitationService(runner, queries);
   }
 
   @Produces

@@ -24,8 +24,11 @@ public interface OidcLogin {
   /** Returns whether users can create an account at the provider; false if that is unknown. */
   boolean offersRegistration();
 
-  /** Like {@link #startLogin}, but opens the provider's registration form if it has one. */
-  LoginRedirect startRegistration(String to) throws LoginFailedException;
+  /**
+   * Like {@link #startLogin}, but opens the provider's registration form if it has one, with the
+   * address filled in.
+   */
+  LoginRedirect startRegistration(String to, Optional<String> email) throws LoginFailedException;
 
   /**
    * Completes sign-in from the provider's redirect back.

@@ -116,4 +116,12 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
         row -> new PartnershipId(row.getString(1)),
         List.of(account.value(), account.value()));
   }
+
+  @Override
+  public List<PartnershipId> partnershipsWithAddress(String address) {
+    return sql.query(
+        "select distinct partnership from person where address = ? order by partnership",
+        row -> new PartnershipId(row.getString(1)),
+        List.of(address));
+  }
 }

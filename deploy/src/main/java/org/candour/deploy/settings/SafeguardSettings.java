@@ -26,6 +26,10 @@ public final class SafeguardSettings {
       warnings.add(
           "Warning: uploaded files are not scanned for viruses. Set candour.files.scanner (see docs/settings.md).");
     }
+    if (settings.find("candour.support.contact").isEmpty()) {
+      warnings.add(
+          "Warning: users who are refused are not told whom to ask. Set candour.support.contact (see docs/settings.md).");
+    }
     boolean demo = settings.find("mp.jwt.verify.issuer").isEmpty();
     return demo ? List.of() : warnings;
   }

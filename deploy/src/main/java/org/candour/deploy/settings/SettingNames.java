@@ -78,7 +78,8 @@ public final class SettingNames {
           "candour.sign-in.mfa.providers",
           "candour.sign-in.mfa.service-accounts",
           "candour.sign-in.secret",
-          "candour.sign-in.secret.file");
+          "candour.sign-in.secret.file",
+          "candour.support.contact");
 
   /** Settings for commands, and for MicroProfile JWT, which the application server reads itself. */
   private static final Set<String> OTHERS =

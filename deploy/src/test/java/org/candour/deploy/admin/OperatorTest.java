@@ -135,6 +135,23 @@ class OperatorTest {
     assertTrue(first.reference().endsWith("-2026-0001"), first.reference());
   }
 
+  @Test
+  void keeps_the_first_persons_address_only_if_it_is_verified() {
+    for (boolean verified : List.of(true, false)) {
+      IssuedInvitationLink link = done(service(NOW).open(called("Addressed " + verified)));
+      joining(NOW)
+          .join(
+              link.partnership().value(),
+              link.secret().value(),
+              JO,
+              AccountProfile.fromClaims(
+                  Map.of("email", "jo@example.org", "email_verified", verified)));
+      assertEquals(
+          verified ? Optional.of("jo@example.org") : Optional.empty(),
+          store.inTransaction(tx -> tx.appointments().people(link.partnership())).get(0).address());
+    }
+  }
+
   private static Outcome<CaseView> refer(TenantUser user) {
     return casework()
         .cases()

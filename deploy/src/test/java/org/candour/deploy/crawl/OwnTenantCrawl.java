@@ -275,6 +275,9 @@ final class OwnTenantCrawl {
     if (route.equals("/kept/draft")) {
       return redirected("^.*/notes$", "/kept/draft");
     }
+    if (route.equals("/invitations")) {
+      return redirected("^.*/notes$", route);
+    }
     if (route.endsWith("/proposals/{place}")) {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/proposals/1");
     }

@@ -3,12 +3,7 @@ package org.candour.deploy.production;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.gson.JsonParser;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -17,36 +12,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
 import org.candour.deploy.launch.CommandRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("long")
 @DisplayName("With the bundled Keycloak realm and MFA required")
-@ExtendWith(KeycloakBackedService.Resolver.class)
-class KeycloakAccountsIT {
-  private static final String PASSWORD = "an invented pass phrase";
-  private static final String HOME = "/p/" + KeycloakBackedService.PARTNERSHIP;
+class KeycloakAccountsIT extends AbstractKeycloakTest {
   private static final String SECOND_STEP = "Sign in with a second step";
 
-  private final KeycloakBackedService service;
-  private final KeycloakServer keycloak;
-  private final List<BrowserContext> browsers = new ArrayList<>();
-
   KeycloakAccountsIT(KeycloakBackedService service) {
-    this.service = service;
-    this.keycloak = service.signIn();
+    super(service);
   }
 
   /** An organisation changes the sign-in form, which other tests share. */
   @AfterEach
   void removeOrganisations() {
-    browsers.forEach(BrowserContext::close);
+
     for (JsonNode organisation : keycloak.admin("GET", "/organizations", "")) {
       keycloak.admin("DELETE", "/organizations/" + organisation.path("id").asText(), "");
     }
@@ -54,72 +39,6 @@ class KeycloakAccountsIT {
       keycloak.admin(
           "DELETE", "/identity-provider/instances/" + provider.path("alias").asText(), "");
     }
-  }
-
-  private Page browser() {
-    BrowserContext context =
-        service
-            .chromium()
-            .browser()
-            .newContext(
-                new Browser.NewContextOptions()
-                    .setBaseURL(service.address().toString())
-                    .setLocale("en-GB"));
-    context.setDefaultTimeout(60_000);
-    browsers.add(context);
-    return context.newPage();
-  }
-
-  private static void press(Page page, String button) {
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
-  }
-
-  private static void submit(Page page, String field, String value) {
-    page.locator("#" + field).fill(value);
-    page.locator("#" + field).press("Enter");
-  }
-
-  private static void expect(Page page, String text) {
-    page.getByText(text).first().waitFor();
-  }
-
-  private static void check(Page page, String screenshot) {
-    page.screenshot(
-        new Page.ScreenshotOptions()
-            .setPath(Path.of("target/screenshots", screenshot + ".png"))
-            .setFullPage(true));
-    AccessibilityChecker.assertNoViolations(page);
-  }
-
-  private static void enterAddress(Page page, String address) {
-    page.navigate("/sign-in/go");
-    submit(page, "username", address);
-  }
-
-  private Page signInWithPassword(String address, String password) {
-    Page page = browser();
-    page.navigate("/sign-in/go");
-    page.locator("#username").fill(address);
-    submit(page, "password", password);
-    return page;
-  }
-
-  private Page manager() {
-    Page page = signInWithPassword("ann@example.org", PASSWORD);
-    submit(page, "otp", AuthenticatorApp.OF_TEST_USERS.code());
-    page.waitForURL("**/work");
-    return page;
-  }
-
-  private static AuthenticatorApp setUpApp(Page page) {
-    AuthenticatorApp app = new AuthenticatorApp(page.locator("#totpSecret").inputValue());
-    submit(page, "totp", app.code());
-    return app;
-  }
-
-  private static void choosePassword(Page page, String password) {
-    page.locator("#password-new").fill(password);
-    submit(page, "password-confirm", password);
   }
 
   private void createUser(String realm, String address) {
@@ -194,26 +113,12 @@ class KeycloakAccountsIT {
     press(manager, "Continue");
     press(manager, "Send invitation");
 
-    Page jo = browser();
-    jo.navigate(manager.locator("#link").innerText());
-    check(jo, "join-or-register");
-    jo.getByText("create an account").click();
-    jo.locator("#email").fill("jo@school.example");
-    jo.locator("#firstName").fill("Jo");
-    submit(jo, "lastName", "Hartley");
-    expect(jo, "verify your email address");
-    jo.navigate(service.linkSentTo("jo@school.example"));
-    AuthenticatorApp app = setUpApp(jo);
+    Page jo = startByLink(browser(), service.linkSentTo("jo@school.example"), "jo@school.example");
+    setUpApp(jo);
     choosePassword(jo, PASSWORD);
-    expect(jo, SECOND_STEP);
-    check(jo, "second-step");
-    assertThat(jo.context().cookies()).noneMatch(cookie -> cookie.name.equals("candour"));
-    press(jo, "Sign in again");
-    submit(jo, "password", PASSWORD);
-    submit(jo, "otp", app.code());
-    press(jo, "I am Jo Hartley");
-    expect(jo, "Your account is ready");
-    String personPage = jo.url().replaceFirst("&done=.*", "");
+    saveRecoveryCodes(jo);
+    jo.waitForURL(url -> url.contains("/people/person"));
+    String personPage = jo.url();
 
     createProvider("police", "jo@police.example", "jo@elsewhere.example");
     connect("police");
@@ -222,7 +127,7 @@ class KeycloakAccountsIT {
     manager.getByText("Move to a new account").click();
     check(manager, "account-change");
     submit(manager, "address", "jo@police.example");
-    String link = manager.locator("#link").innerText();
+    String link = service.linkSentTo("jo@police.example");
     manager.navigate(personPage);
     check(manager, "account-change-pending");
     jo.navigate(link);
@@ -230,9 +135,7 @@ class KeycloakAccountsIT {
 
     Page moved = browser();
     moved.navigate(link);
-    press(moved, "Sign in");
-    press(moved, "Sign in");
-    submit(moved, "username", "jo@police.example");
+    press(moved, "Continue");
     signInAtProvider(moved, "police");
     expect(moved, "Move to a new account with");
     check(moved, "account-change-link");
@@ -263,7 +166,10 @@ class KeycloakAccountsIT {
     assertThat(sam.url()).contains("max_age=1800");
     signInAtProvider(sam, "trust");
     AuthenticatorApp app = setUpApp(sam);
-    press(sam, "Sign in again");
+    saveRecoveryCodes(sam);
+    expect(sam, "You do not have a role");
+    sam.context().clearCookies();
+    enterAddress(sam, "sam@trust.example");
     signInAtProvider(sam, "trust");
     submit(sam, "otp", app.code());
     expect(sam, "You do not have a role");
@@ -289,6 +195,7 @@ class KeycloakAccountsIT {
     enterAddress(kim, "kim@council.example");
     signInAtProvider(kim, "council");
     expect(kim, SECOND_STEP);
+    check(kim, "second-step");
     kim.navigate("/");
     assertThat(kim.url()).contains("/sign-in");
     assertThat(service.log()).contains("candour.sign-in.mfa.providers does not list council");
@@ -304,32 +211,24 @@ class KeycloakAccountsIT {
   @Test
   void a_password_is_reset_only_with_the_second_factor_and_a_passkey_can_be_added() {
     createUser("candour", "gp@surgery.example");
-    Page early = requestReset("gp@surgery.example");
+    Page early = startByEmail(browser(), "gp@surgery.example");
     expect(early, "cannot be reset by email");
 
     Page page = signInWithPassword("gp@surgery.example", PASSWORD);
     AuthenticatorApp app = setUpApp(page);
-    expect(page, SECOND_STEP);
-
-    page = requestReset("gp@surgery.example");
-    submit(page, "otp", app.code());
-    choosePassword(page, PASSWORD + " 2");
-    press(page, "Sign in again");
-    submit(page, "password", PASSWORD + " 2");
-    submit(page, "otp", app.code());
+    saveRecoveryCodes(page);
     expect(page, "You do not have a role");
 
-    CDPSession device = page.context().newCDPSession(page);
-    device.send("WebAuthn.enable");
-    device.send(
-        "WebAuthn.addVirtualAuthenticator",
-        JsonParser.parseString(
-                "{options: {protocol: ctap2, transport: internal, hasResidentKey: true, hasUserVerification: true, isUserVerified: true}}")
-            .getAsJsonObject());
-    page.onDialog(dialog -> dialog.accept("Laptop"));
+    page = startByEmail(browser(), "gp@surgery.example");
+    submit(page, "otp", app.code());
+    choosePassword(page, PASSWORD + " 2");
+
+    expect(page, "You do not have a role");
+
+    addPasskeyDevice(page);
     page.navigate(keycloak.issuer() + "/account/account-security/signing-in");
     page.locator("[data-testid='webauthn/create']").click();
-    press(page, "Register");
+    press(page, "Create a passkey");
     expect(page, "Laptop");
 
     page.context().clearCookies();
@@ -340,17 +239,6 @@ class KeycloakAccountsIT {
     page.getByText("Passkey").first().click();
     press(page, "Sign in with Passkey");
     expect(page, "You do not have a role");
-  }
-
-  private Page requestReset(String address) {
-    Page page = browser();
-    page.navigate("/sign-in/go");
-    page.getByText("Forgot Password?").click();
-    page.locator("#kc-reset-password-form").waitFor();
-    submit(page, "username", address);
-    expect(page, "You should receive an email");
-    page.navigate(service.linkSentTo(address));
-    return page;
   }
 
   @Test

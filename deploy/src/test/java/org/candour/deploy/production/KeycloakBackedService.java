@@ -11,10 +11,15 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.candour.deploy.browser.Chromium;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -31,8 +36,12 @@ final class KeycloakBackedService implements AutoCloseable {
   static final String ANN = "8f14e45f-ceea-4f6a-9c1d-2b7a5d3c9e10";
   static final String BOB = "c9f0f895-fb98-4ab9-9fc1-6c2b1d0e7a21";
 
+  static final String SUPPORT = "help@example.org or 01632 960 000";
+
   private final GreenMail mail =
-      new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+      new GreenMail(
+          new ServerSetup(RunningService.freePort(), "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+  private final Set<String> read = ConcurrentHashMap.newKeySet();
   private final KeycloakServer signIn;
   private final ExternalDatabaseFixture database;
   private final RunningService running;
@@ -52,6 +61,11 @@ final class KeycloakBackedService implements AutoCloseable {
     settings.put("CANDOUR_SIGN_IN_MFA_PROVIDERS", "another, police");
     settings.put("CANDOUR_SIGN_IN_SECRET", KeycloakServer.PAGES_SECRET);
     settings.put("CANDOUR_ADDRESS_PUBLIC", address.toString());
+    settings.put("CANDOUR_SUPPORT_CONTACT", SUPPORT);
+    settings.put("CANDOUR_MAIL_HOST", "127.0.0.1");
+    settings.put("CANDOUR_MAIL_PORT", Integer.toString(mail.getSmtp().getPort()));
+    settings.put("CANDOUR_MAIL_ENCRYPTION", "none");
+    settings.put("CANDOUR_MAIL_FROM", "candour@example.org");
     settings.put("CANDOUR_PARTNERSHIPS", PARTNERSHIP);
     settings.put(
         "CANDOUR_OPERATORS",
@@ -78,19 +92,51 @@ final class KeycloakBackedService implements AutoCloseable {
     return signIn;
   }
 
-  /** Returns the link in the last email that Keycloak sent to this address. */
+  /** Waits for an unread email to this address, and returns its subject and text. */
+  String nextEmail(String address, String containing) {
+    return Awaitility.await("an email to " + address)
+        .atMost(Duration.ofMinutes(2))
+        .until(
+            () ->
+                mail.findReceivedMessages(
+                        user -> user.getEmail().equalsIgnoreCase(address), message -> true)
+                    .map(KeycloakBackedService::plainText)
+                    .filter(text -> text.contains(containing) && read.add(text))
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
   String linkSentTo(String address) {
-    String last =
-        mail.findReceivedMessages(user -> user.getEmail().equals(address), message -> true)
-            .map(KeycloakBackedService::plainText)
-            .reduce((earlier, later) -> later)
-            .orElseThrow();
-    return Pattern.compile("http://\\S+").matcher(last).results().findFirst().orElseThrow().group();
+    return linkIn(nextEmail(address, "/join/"));
+  }
+
+  static String linkIn(String email) {
+    return find("http://\\S+", email);
+  }
+
+  String codeSentTo(String address) {
+    return find("\\d{8}", nextEmail(address, "Your Candour code"));
+  }
+
+  private static String find(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group();
+  }
+
+  void whileMailIsDown(Runnable work) {
+    mail.stop();
+    try {
+      work.run();
+    } finally {
+      mail.start();
+    }
   }
 
   private static String plainText(MimeMessage message) {
     try {
-      return (String) ((Multipart) message.getContent()).getBodyPart(0).getContent();
+      return message.getSubject()
+          + "\n"
+          + ((Multipart) message.getContent()).getBodyPart(0).getContent();
     } catch (IOException | MessagingException e) {
       throw new IllegalStateException(e);
     }

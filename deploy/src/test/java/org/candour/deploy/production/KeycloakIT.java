@@ -157,13 +157,13 @@ class KeycloakIT {
       form.answer("what", "Detective Inspector, Thames Valley Police");
       press(manager, "Continue");
       press(manager, "Send invitation");
-      String link = manager.locator("#link").innerText();
+      String link = service.linkSentTo("eve@example.org");
       manager.navigate(link);
       assertThat(main(manager)).contains("not verified for the email address");
 
       Page invitee = page();
       signIn(invitee, "eve");
-      invitee.waitForURL(service.address().toString());
+      invitee.waitForURL("**/invitations");
       invitee.navigate(link);
       assertThat(main(invitee)).contains("I am Eve Frost").doesNotContain("not verified");
 

@@ -48,13 +48,22 @@ final class KeycloakServer implements AutoCloseable {
           .environment()
           .putAll(
               Map.of(
-                  "CANDOUR_ADDRESS_PUBLIC", service.toString(),
-                  "CANDOUR_SIGN_IN_SECRET", PAGES_SECRET,
-                  "CANDOUR_PROGRAMS_SECRET", PROGRAMS_SECRET,
-                  "CANDOUR_SIGN_IN_PEOPLE", "src/test/resources/sign-in/people.json",
-                  "JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1",
-                  "KC_BOOTSTRAP_ADMIN_USERNAME", ADMIN,
-                  "KC_BOOTSTRAP_ADMIN_PASSWORD", ADMIN));
+                  "CANDOUR_ADDRESS_PUBLIC",
+                  service.toString(),
+                  "CANDOUR_SIGN_IN_SECRET",
+                  PAGES_SECRET,
+                  "CANDOUR_SUPPORT_CONTACT",
+                  KeycloakBackedService.SUPPORT,
+                  "CANDOUR_PROGRAMS_SECRET",
+                  PROGRAMS_SECRET,
+                  "CANDOUR_SIGN_IN_PEOPLE",
+                  "src/test/resources/sign-in/people.json",
+                  "JAVA_OPTS_APPEND",
+                  "-XX:TieredStopAtLevel=1",
+                  "KC_BOOTSTRAP_ADMIN_USERNAME",
+                  ADMIN,
+                  "KC_BOOTSTRAP_ADMIN_PASSWORD",
+                  ADMIN));
       command
           .environment()
           .putAll(

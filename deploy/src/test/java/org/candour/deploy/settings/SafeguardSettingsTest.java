@@ -29,6 +29,7 @@ class SafeguardSettingsTest {
   @CsvSource({
     "CANDOUR_SIGN_IN_MFA,true,candour.sign-in.mfa=true",
     "CANDOUR_API_STRICT,true,candour.api.strict=true",
+    "CANDOUR_SUPPORT_CONTACT,help@example.org,candour.support.contact",
     "CANDOUR_FILES_SCANNER,127.0.0.1:3310,viruses"
   })
   void warns_while_it_is_off_outside_the_demo(String variable, String on, String warning)

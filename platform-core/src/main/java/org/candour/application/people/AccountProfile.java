@@ -60,6 +60,12 @@ public record AccountProfile(Optional<String> name, Optional<String> email, Assu
             : visible.substring(0, visible.offsetByCodePoints(0, MAX_LENGTH)) + "…");
   }
 
+  /** Returns the address, if the provider has verified it and it can be emailed. */
+  public Optional<String> verifiedAddress() {
+    return email.filter(
+        address -> assurance == Assurance.VERIFIED && WorkEmailAddress.isValid(address));
+  }
+
   /** Whether the account counts as the invited person. An erased address matches no account. */
   boolean matches(Optional<String> invitedAddress) {
     return switch (assurance) {

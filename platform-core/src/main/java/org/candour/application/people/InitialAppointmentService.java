@@ -48,7 +48,12 @@ public class InitialAppointmentService {
   }
 
   /** A person and their initial appointment. */
-  public record First(String name, AppointmentCommand.Appoint holds) {}
+  public record First(String name, Optional<String> address, AppointmentCommand.Appoint holds) {
+    /** Creates a person whose email address is not known. */
+    public First(String name, AppointmentCommand.Appoint holds) {
+      this(name, Optional.empty(), holds);
+    }
+  }
 
   /**
    * Appoints the people atomically. Returns false if the partnership has a business unit or all of
@@ -128,7 +133,8 @@ public class InitialAppointmentService {
 
   private static Stream<JournalEvent> events(PartnershipJournal work, First first) {
     return Stream.of(
-        work.named(new PersonCommand.NamePerson(first.holds().person(), first.name())),
+        work.named(
+            new PersonCommand.NamePerson(first.holds().person(), first.name(), first.address())),
         work.appointed(first.holds()));
   }
 }

@@ -94,6 +94,18 @@ public record InvitationAcceptance(CommandRunner runner) {
             found(secret, new PartnershipJournal(partnership, tx, data, now), user, profile));
   }
 
+  /** Returns the address that an open link was sent to. */
+  public Optional<String> invitedAddress(PartnershipId partnership, Secret secret) {
+    return runner.found(
+        partnership,
+        (data, tx, now) -> {
+          PartnershipJournal journal = new PartnershipJournal(partnership, tx, data, now);
+          return found(secret, journal)
+              .filter(link -> link.status() == LinkStatus.OPEN)
+              .flatMap(link -> journal.roster().address(link.invited()));
+        });
+  }
+
   private static Optional<Found> found(Secret secret, PartnershipJournal journal) {
     return link(secret, journal).map(link -> found(link, journal, journal.roster()));
   }

@@ -200,6 +200,26 @@ class InvitedPeopleTest {
   }
 
   @Test
+  void can_have_the_link_sent_again_only_with_the_verified_address(TestStore db) {
+    Fixture unit = begun(db);
+    done(unit.does(invite("lost.link@example.org", WORKS, false)));
+    Secret first = link(unit.mails().get(0));
+    PendingInvitationService pending = unit.casework().pendingInvitations();
+    AccountProfile own = verified("Lost.Link@example.org");
+
+    assertThat(pending.find(AccountProfile.fromClaims(Map.of("email", "lost.link@example.org"))))
+        .isEmpty();
+    assertThat(pending.find(verified("lost.link@exämple.org"))).isEmpty();
+    assertThat(unit.after(Duration.ofDays(9)).casework().pendingInvitations().emailAgain(own))
+        .isFalse();
+    pending.emailAgain(own);
+    pending.emailAgain(own);
+    assertThat(unit.mails()).hasSize(1);
+    done(unit.acceptInvitation(BEN, own, first));
+    assertThat(pending.find(own)).isEmpty();
+  }
+
+  @Test
   void has_no_role_until_they_accept_and_then_has_all_their_appointments(TestStore db) {
     Fixture fixture = begun(db);
     Secret link = fixture.invited(NominatedGroupFixture.LAY);

@@ -201,7 +201,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     return new ContactEnroller(plain(), !mailServer).enrol(command.agency(), contact, "contact.");
   }
 
-  /** Names the contact, and sends the request to one who already has an account. */
+  /** Names the contact, and sends the request unless a new invitation already carries it. */
   private ReturnChangeService.NamedContact name(EnrolledContact contact, boolean mailServer) {
     CommandContext current = plain().reloaded();
     RequestContext.OpenedCase opened = current.openCase(reference);
@@ -223,11 +223,8 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
                   List.of(new AccessEvent.TakesPart(command.agency(), contact.person(), true)));
     }
     MailEnqueuer mail = MailEnqueuer.of(current.request());
-    boolean reachable =
-        contact.invited()
-            ? contact.invitationIssued()
-            : mail.reachablePeople().contains(contact.person());
-    if (!contact.invited()) {
+    boolean reachable = contact.invited() || mail.reachablePeople().contains(contact.person());
+    if (!contact.invitationIssued()) {
       ReturnNotifier.sendRequest(mail, opened, find().orElseThrow(), contact.person());
     }
     return new ReturnChangeService.NamedContact(

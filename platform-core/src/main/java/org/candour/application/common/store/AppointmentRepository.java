@@ -31,4 +31,7 @@ public interface AppointmentRepository {
 
   /** Returns the ids of the partnerships that gave this id a role, or moved a person to it. */
   List<PartnershipId> partnershipsOf(PersonId account);
+
+  /** Returns the ids of the partnerships in which a person or invitee has this email address. */
+  List<PartnershipId> partnershipsWithAddress(String address);
 }

@@ -1,18 +1,22 @@
 package org.candour.application.messaging.mail;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.admin.PersonLinkRow;
 import org.candour.application.common.store.admin.ProvisioningRepository;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.tasks.Task;
 
 /**
  * Issues the links with which invited people accept their invitations.
@@ -22,16 +26,55 @@ import org.candour.engine.people.InvitedPerson;
  */
 public record InvitationLinkIssuer(MailEnqueuer context) {
   private static final String ABOUT = "invitation";
+  private static final String REMINDER = ABOUT + "/reminder/";
 
   /** Enqueues the invitation as a separate, immediate email. */
   public void send(InvitedPerson invitedPerson) {
+    enqueue(invitedPerson, ABOUT);
+  }
+
+  /** Sends another link to the same invitation, once for each key. Earlier links keep working. */
+  public void sendAgain(InvitedPerson invitedPerson, String key) {
+    enqueue(invitedPerson, ABOUT + "/" + key);
+  }
+
+  /**
+   * Reminds those who were invited before the given time and could send this return, once for each
+   * key.
+   */
+  public void remind(String caseId, Task task, String key, Instant invitedBefore) {
+    String about =
+        REMINDER
+            + UUID.nameUUIDFromBytes((caseId + task.code() + key).getBytes(StandardCharsets.UTF_8));
+    context
+        .data()
+        .contacts()
+        .appointments()
+        .getOrDefault(task.owner().agency().orElse(""), List.of())
+        .stream()
+        .map(Appointment::person)
+        .filter(InvitedPerson::isProvisional)
+        .distinct()
+        .flatMap(person -> invited(person).stream())
+        .filter(
+            invitee ->
+                invitee.since().isBefore(invitedBefore) && context.now().isBefore(invitee.until()))
+        .filter(invitee -> new InviteeRequests(context, invitee).includes(caseId, task))
+        .forEach(invitee -> enqueue(invitee, about));
+  }
+
+  static boolean isReminder(OutboxRow row) {
+    return row.about().startsWith(REMINDER);
+  }
+
+  private void enqueue(InvitedPerson invitedPerson, String about) {
     OutboxRow row =
         OutboxRow.of(
             Ids.next(context.now()),
             invitedPerson.person(),
             MailKind.INVITED.code(),
             Ids.ofPartnership(context.partnership()),
-            ABOUT,
+            about,
             Long.toString(invitedPerson.sequence()),
             context.now());
     context
@@ -70,12 +113,7 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
         .map(invitedPerson -> issue(invitedPerson, ""));
   }
 
-  /** Returns whether the row's link moves an existing person to a new account. */
-  boolean changesAccount(OutboxRow row) {
-    return invited(row.person()).flatMap(InvitedPerson::moves).isPresent();
-  }
-
-  private Optional<InvitedPerson> invited(PersonId person) {
+  Optional<InvitedPerson> invited(PersonId person) {
     PartnershipData.StoredJournal journal =
         context
             .data()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.store.PersonRow;
 import org.candour.domain.framework.Framework;
@@ -49,16 +50,18 @@ record MailComposer(MailEnqueuer context) {
     List<MailItem> items =
         meeting
             .map(MeetingMailText::invitation)
+            .map(List::of)
             .or(
                 () ->
                     joinLink.map(
                         link ->
-                            new InvitationLinkIssuer(context).changesAccount(first)
-                                ? accountChange(link, framework, sender)
-                                : accountSetup(link, framework, sender)))
-            .map(List::of)
+                            new InvitationMailRenderer(context, framework, sender)
+                                .render(first, link)))
             .orElseGet(() -> items(rows, sender));
     if (items.isEmpty()) {
+      if (joinLink.isPresent()) {
+        end(rows, OutboxRow.State.DROPPED, "");
+      }
       return Optional.empty();
     }
     Optional<PersonRow> recipient =
@@ -80,8 +83,10 @@ record MailComposer(MailEnqueuer context) {
                 framework.name(),
                 sender,
                 items,
-                items.stream()
-                    .map(item -> item.kind().policyText(framework))
+                Stream.concat(
+                        items.stream().map(MailItem::kind),
+                        joinLink.map(link -> MailKind.INVITED).stream())
+                    .map(kind -> kind.policyText(framework))
                     .filter(text -> !text.isEmpty())
                     .distinct()
                     .toList(),
@@ -153,33 +158,5 @@ record MailComposer(MailEnqueuer context) {
     return items.values().stream()
         .sorted(Comparator.comparing(item -> item.due().orElse(LocalDate.MAX)))
         .toList();
-  }
-
-  private static MailItem accountSetup(
-      IssuedInvitationLink link, Framework framework, MailSender sender) {
-    return MailItem.of(
-        MailKind.INVITED,
-        "Set up your account with " + framework.name(),
-        "We have invited you to Candour, which "
-            + framework.name()
-            + " uses to request and share information securely for safeguarding reviews.",
-        MailItem.Link.to(
-            "Set up your account by " + MailDates.full(LondonTime.dayOf(link.until()))),
-        "Sign in with the work account for this email address. The link works once.",
-        "If you are not the right person, please " + sender.contactPhrase() + ".");
-  }
-
-  private static MailItem accountChange(
-      IssuedInvitationLink link, Framework framework, MailSender sender) {
-    return MailItem.of(
-        MailKind.INVITED,
-        "Move to your new account with " + framework.name(),
-        "Use this link to move your roles and records in Candour to a new account. Your previous account will then lose its access to "
-            + framework.name()
-            + ".",
-        MailItem.Link.to(
-            "Move to your new account by " + MailDates.full(LondonTime.dayOf(link.until()))),
-        "Sign in with the new account for this email address. The link works once.",
-        "If you did not ask for this, please " + sender.contactPhrase() + ".");
   }
 }

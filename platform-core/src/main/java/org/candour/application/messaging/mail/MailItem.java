@@ -67,6 +67,10 @@ public record MailItem(
     return new MailItem(kind, subject, all, link, closing, essential, due);
   }
 
+  MailItem asReminder() {
+    return new MailItem(kind, "Reminder: " + subject, opening, link, closing, essential, due);
+  }
+
   /** Returns a copy that asks for the declarations that the link will lead to first. */
   MailItem withDeclarationFirst() {
     return withOpening("You will be asked to declare any interests before you can see the case.");

@@ -71,7 +71,12 @@ public record RenderedMail(
 
   /** Returns the only link: the page of a single matter, or else the recipient's home page. */
   public MailItem.Link link() {
-    return items.size() == 1 ? items.get(0).link() : MailItem.Link.home();
+    if (items.size() == 1) {
+      return items.get(0).link();
+    }
+    return joinPath.isPresent()
+        ? MailItem.Link.to("Set up your account and see the requests")
+        : MailItem.Link.home();
   }
 
   /** Returns the paragraphs after the link. */

@@ -29,6 +29,7 @@ import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -66,6 +67,12 @@ public final class ReturnNotifier {
   /** Sends an outstanding request to the agency's new contact. */
   public static void sendRequest(
       MailEnqueuer mail, RequestContext.OpenedCase opened, AgencyReturn owed, PersonId contact) {
+    if (InvitedPerson.isProvisional(contact)) {
+      InvitationLinkIssuer links = new InvitationLinkIssuer(mail);
+      String key = opened.row().id() + "/" + opened.journal().entries().size();
+      links.invited(contact).ifPresent(invitee -> links.sendAgain(invitee, key));
+      return;
+    }
     PendingTask.in(opened.assessment()).stream()
         .filter(
             task ->

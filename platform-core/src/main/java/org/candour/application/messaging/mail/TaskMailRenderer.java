@@ -124,7 +124,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     return Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
   }
 
-  private MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {
+  MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {
     ReviewStatus review = assessment.review(task.review()).orElseThrow();
     TaskMailText text =
         new TaskMailText(

@@ -13,7 +13,7 @@ import org.candour.domain.time.LondonTime;
  */
 record TaskMailText(
     MailKind kind, String reference, Optional<Instant> dueBefore, Instant now, MailSender sender) {
-  private static final String SECURE_RECORDS = "Please secure your records now";
+  static final String SECURE_RECORDS = "Please secure your records now";
 
   /**
    * Words any task other than a return.

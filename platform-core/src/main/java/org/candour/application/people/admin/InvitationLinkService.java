@@ -195,6 +195,30 @@ public class InvitationLinkService {
     return link.status() == Standing.USED ? join(partnership, secret, person, profile) : link;
   }
 
+  /** Returns the address that an open link was sent to. A first administrator's link has none. */
+  public Optional<String> invitedAddress(String partnership, String secret) {
+    return parsePartnershipId(partnership)
+        .flatMap(
+            tenant ->
+                Secret.of(secret)
+                    .filter(link -> isPersonLink(tenant, link))
+                    .flatMap(link -> invitationAcceptance.invitedAddress(tenant, link)));
+  }
+
+  /**
+   * Accepts a newcomer's invitation for an account with the invited address, and returns whether it
+   * did. Any other use of a link has consequences that the user must confirm first.
+   */
+  public boolean joinIfAddressMatches(
+      String partnership, String secret, PersonId person, AccountProfile profile) {
+    InvitationDetails link = find(partnership, secret);
+    return link.status() == Standing.OPEN
+        && !link.first()
+        && !link.changesAccount()
+        && !find(partnership, secret, person, profile).needsConfirmation()
+        && join(partnership, secret, person, profile).status() == Standing.OPEN;
+  }
+
   /** Finds an invitation issued by the business unit. Empty for a first administrator's link. */
   private Optional<InvitationAcceptance.Found> findInvitee(
       PartnershipId partnership, Secret secret) {
@@ -291,7 +315,9 @@ public class InvitationLinkService {
     Optional<InvitationRow> link =
         store.inTransactionWithRetry(
             tx -> tx.repository(ProvisioningRepository.class).invitation(tenant));
-    if (link.filter(invitationRow -> appoint(tenant, person, invitationRow, linkSecret, now))
+    if (link.filter(
+            invitationRow ->
+                appoint(new TenantUser(tenant, person), profile, invitationRow, linkSecret, now))
         .isEmpty()) {
       return InvitationDetails.unusable(Standing.USED);
     }
@@ -326,14 +352,11 @@ public class InvitationLinkService {
    * consumed in the same transaction, so only one of two concurrent requests succeeds.
    */
   private boolean appoint(
-      PartnershipId partnership,
-      PersonId person,
-      InvitationRow link,
-      Secret linkSecret,
-      Instant now) {
+      TenantUser user, AccountProfile profile, InvitationRow link, Secret linkSecret, Instant now) {
+    PartnershipId partnership = user.partnership();
     AppointmentCommand.Appoint holds =
         new AppointmentCommand.Appoint(
-            person,
+            user.person(),
             link.agency(),
             new HoldsPost(link.post()),
             LondonTime.dayOf(now),
@@ -342,7 +365,8 @@ public class InvitationLinkService {
     try {
       return initialAppointments.appoint(
           partnership,
-          List.of(new InitialAppointmentService.First(link.name(), holds)),
+          List.of(
+              new InitialAppointmentService.First(link.name(), profile.verifiedAddress(), holds)),
           tx ->
               tx.repository(ProvisioningRepository.class)
                   .acceptInvitation(partnership, linkSecret.hash(), now));

@@ -35,6 +35,7 @@ import org.candour.application.reviews.publication.MeetingPublisher;
 public record Attention(
     Approvals approvals,
     int accounts,
+    boolean noAddress,
     List<SharedLearning> learning,
     Optional<DraftView> returnedDraft,
     boolean inheritedChanges,
@@ -64,6 +65,7 @@ public record Attention(
     return new Attention(
         Approvals.of(request, withRows),
         PeopleService.accountsToConfirm(request),
+        !request.data().reachablePeople().contains(request.person()),
         SharingService.awaiting(request),
         withRows.contains(HomeList.RETURNED_DRAFTS)
             ? DraftService.returned(request, cache)

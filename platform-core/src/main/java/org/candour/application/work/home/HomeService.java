@@ -9,6 +9,8 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
+import org.candour.application.work.worklist.TaskQuery;
+import org.candour.engine.tasks.Task;
 
 /** Queries for the home page. Results are empty for a user with no role in the partnership. */
 public record HomeService(QueryRunner queries) {
@@ -57,6 +59,13 @@ public record HomeService(QueryRunner queries) {
             .distinct()
             .toList();
     return onlySteps && references.size() == 1 ? Optional.of(references.get(0)) : Optional.empty();
+  }
+
+  /** Returns whether the user has a return to send in any case. */
+  public boolean owesReturn(TenantUser user) {
+    return queries
+        .read(user, request -> !TaskQuery.of(request).casesWith(Task.Kind.RETURN).isEmpty())
+        .orElse(false);
   }
 
   /** Returns whom the user can ask about a case that they have access to. */

@@ -34,6 +34,7 @@ import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.messaging.mail.ActionNotifier;
 import org.candour.application.messaging.mail.AssignmentNotifier;
+import org.candour.application.messaging.mail.InvitationLinkIssuer;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.OutboxRepository;
@@ -207,9 +208,34 @@ public record ReminderService(QueryRunner queries) {
     }
     if (request.caller().inBusinessUnit()) {
       new OverdueActionNotifier(context, schedules).notifyRecipients(request);
+      deadlines.forEach(
+          item ->
+              remindInvitees(
+                  context, schedules, item, tasks.getOrDefault(item.subject(), List.of())));
     }
     remindOfActions(context, request, recentlyNotified, schedules);
     remindOfTasks(context, request, schedules);
+  }
+
+  /**
+   * An invitee has no work list, so their returns are found among the business unit's deadlines.
+   */
+  private static void remindInvitees(
+      MailEnqueuer context, DueReminderCalculator schedules, DueItem item, List<Task> tasks) {
+    InvitationLinkIssuer links = new InvitationLinkIssuer(context);
+    for (Task task : tasks) {
+      if (task.kind() == Task.Kind.RETURN && isDeadlineOf(task, item.row())) {
+        schedules
+            .dueReminder(item)
+            .ifPresent(
+                turn ->
+                    links.remind(
+                        item.subject(),
+                        task,
+                        kind(turn) + occurrence(item.row().occurrence(), turn),
+                        context.now().minus(QUIET_PERIOD)));
+      }
+    }
   }
 
   private static boolean isDeadlineOf(Task task, DueRow row) {

@@ -7,6 +7,8 @@ import static org.candour.application.people.organisations.DirectoryFixture.done
 import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
 import static org.candour.application.people.organisations.DirectoryFixture.school;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +19,12 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
+import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -122,6 +126,56 @@ class ReturnRequestsTest {
         .extracting(RenderedMail::address)
         .containsExactlyInAnyOrder(
             "office@hill.example", "jo@school.example", "sam@school.example");
+  }
+
+  @Test
+  void sends_a_newcomer_the_request_and_its_reminders_with_a_joining_link(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+    String weir =
+        send(unit, reference, request(Set.of(), newSchool("Weir School", contact("sam")), true))
+            .deliveries()
+            .get(0)
+            .agency();
+    RenderedMail first = unit.mails().get(0);
+    assertThat(first.subject()).startsWith("Action needed by ").contains(reference);
+    assertThat(first.opening().get(0)).contains("Weir School", "secure your records");
+    assertThat(first.joinPath()).isPresent();
+
+    Instant due =
+        LondonTime.startOf(first.items().get(0).due().orElseThrow()).plus(Duration.ofHours(9));
+    DirectoryFixture chased = new DirectoryFixture(db, due.minus(Duration.ofDays(2)));
+    send(chased, reference, chase(weir, Map.of(), true));
+    assertThat(chased.mails())
+        .extracting(RenderedMail::subject)
+        .containsExactly("Reminder: " + first.subject());
+
+    DirectoryFixture late = new DirectoryFixture(db, due.plus(Duration.ofDays(1)));
+    late.casework().reminders().enqueue(db.here());
+    RenderedMail overdue = late.mails().get(0);
+    assertThat(overdue.subject()).startsWith("Overdue: your return was due");
+    assertThat(overdue.joinPath()).isPresent();
+    late.casework().reminders().enqueue(db.here());
+    assertThat(late.mails()).isEmpty();
+  }
+
+  @Test
+  void tells_an_invitee_only_of_requests_that_will_open_for_them(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String reference = unit.refer("ann", "council");
+    send(unit, reference, request(Set.of(mill), List.of(), true));
+    unit.mails();
+    done(
+        unit.execute(
+            "ann",
+            new OrganisationCommand.AddOrganisation(
+                school("Weir School", ""), Optional.of(contact("sam")), false)));
+    assertThat(unit.mails())
+        .extracting(RenderedMail::subject)
+        .singleElement()
+        .asString()
+        .startsWith("Set up your account");
   }
 
   @Test

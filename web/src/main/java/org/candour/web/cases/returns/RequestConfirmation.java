@@ -66,7 +66,7 @@ public record RequestConfirmation(
     if (contact.emailed()) {
       note =
           contact.invited()
-              ? "We are emailing them an invitation. They will see the request once they accept it."
+              ? "We are emailing them the request, with a link to set up their account."
               : "We are emailing them the request.";
     }
     return new RequestConfirmation(

@@ -15,6 +15,7 @@ import org.candour.web.common.HtmlEscapingHandler;
 import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.form.FormView;
 import org.candour.web.people.sandbox.note.SandboxBanner;
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,12 @@ public class TemplateRenderer {
   private final VelocityEngine engine = new VelocityEngine(settings());
 
   private boolean demo;
+  private String support = "";
+
+  @Inject
+  void readSupportContact(Config config) {
+    support = config.getOptionalValue("candour.support.contact", String.class).orElse("");
+  }
 
   @Inject
   void detectDemo(Instance<DemoSignIns> signIns) {
@@ -52,6 +59,7 @@ public class TemplateRenderer {
     all.putIfAbsent("form", FormView.empty());
     all.put("confirmsMatches", false);
     all.putIfAbsent("demo", demo);
+    all.putIfAbsent("support", support);
     engine.getTemplate(ROOT + template).merge(new Variables(all), out);
     return out.toString();
   }

@@ -1,7 +1,6 @@
 package org.candour.web.people.admin;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,21 +11,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.common.command.TenantUser;
-import org.candour.application.people.AccountProfile;
 import org.candour.application.people.admin.InvitationLinkService;
 import org.candour.application.people.admin.InvitationLinkService.InvitationDetails;
 import org.candour.application.people.admin.InvitationLinkService.Standing;
-import org.candour.application.people.auth.SessionService;
-import org.candour.application.people.partnerships.PartnershipService;
-import org.candour.application.work.home.HomeService;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.http.DemoSignIns;
 import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.http.SessionCookie;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
@@ -39,7 +30,7 @@ import org.candour.web.common.form.FormPage;
 
 /**
  * Handles an invitation link to a partnership. A GET changes nothing, because email clients also
- * open links; the link is consumed by a POST after sign-in.
+ * open links; the link is consumed by a sign-in that starts here, or by a POST.
  */
 @Path("join/{opened}/{secret}")
 @Controller
@@ -48,11 +39,9 @@ public class JoinController extends AbstractController {
   private static final int GONE = 410;
 
   @Inject InvitationLinkService invitationLinks;
-  @Inject PartnershipService partnershipService;
-  @Inject HomeService homeService;
-  @Inject SessionService sessions;
+  @Inject InvitedSignIn invitedSignIn;
+  @Inject AccountProfiles profiles;
   @Inject OidcLogin oidc;
-  @Inject Instance<DemoSignIns> demoUsers;
 
   @PathParam("opened")
   String id = "";
@@ -68,7 +57,8 @@ public class JoinController extends AbstractController {
       return show(invitationLinks.find(id, secret), false);
     }
     PersonId person = account();
-    InvitationDetails invited = invitationLinks.find(id, secret, person, profile(person, request));
+    InvitationDetails invited =
+        invitationLinks.find(id, secret, person, profiles.of(person, request));
     return invited.status() == Standing.IN ? toWorkList() : show(invited, true);
   }
 
@@ -76,41 +66,21 @@ public class JoinController extends AbstractController {
   @RateLimited(RateLimit.SIGN_IN)
   public Response join(@Context HttpServletRequest request) {
     PersonId person = account();
-    InvitationDetails invited = invitationLinks.join(id, secret, person, profile(person, request));
+    InvitationDetails invited =
+        invitationLinks.join(id, secret, person, profiles.of(person, request));
     if (invited.status() == Standing.WAITING) {
       return PageResponses.redirectTo(Urls.of("join", id, secret));
     }
     if (invited.status() == Standing.OPEN) {
       return invited.first()
           ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
-          : PageResponses.redirectTo(landingUrl(person), FlashMessage.JOINED);
+          : PageResponses.redirectTo(invitedSignIn.landingUrl(id, person), FlashMessage.JOINED);
     }
     if (invited.status() == Standing.IN) {
       return toWorkList();
     }
     // The whole page explains the refusal, so it has no error summary.
     return FormFlow.of(form -> page(invited, true)).reject(FormData.empty(), List.of());
-  }
-
-  /** An agency contact who was invited for a request goes to it. Others see their new roles. */
-  private String landingUrl(PersonId account) {
-    TenantUser user = partnershipService.signedIn(new PartnershipId(id), account);
-    return homeService
-        .soleRequest(user)
-        .map(reference -> Urls.of("p", id, "cases", reference))
-        .orElse(
-            Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(user.person().value()));
-  }
-
-  /** Read from the ID token in the session, so that no readable copy of the address is stored. */
-  private AccountProfile profile(PersonId person, HttpServletRequest request) {
-    if (demoUsers.isResolvable() && demoUsers.get().isDemoUser(person.value())) {
-      return AccountProfile.DEMO;
-    }
-    return SessionCookie.in(request)
-        .flatMap(sessions::ticket)
-        .map(oidc::profile)
-        .orElse(AccountProfile.UNKNOWN);
   }
 
   private Response show(InvitationDetails invited, boolean signedIn) {

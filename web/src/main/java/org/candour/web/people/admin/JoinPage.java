@@ -24,8 +24,7 @@ public record JoinPage(
     boolean signedIn,
     boolean mayRegister) {
   private static final String ACCOUNT_BINDING_NOTICE =
-      "The account that you sign in with will become your account for this partnership."
-          + " You can only use this link once.";
+      "The account that you use will become your account for this partnership. If you are interrupted, open this link again.";
 
   private static final String ACCOUNT_CHANGE_NOTICE =
       "Your roles and records will move to the account that you sign in with, and your previous account will lose its access to this partnership. You can only use this link once.";

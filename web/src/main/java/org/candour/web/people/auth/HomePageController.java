@@ -14,6 +14,7 @@ import java.util.List;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows.Membership;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.people.PendingInvitationService;
 import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
@@ -27,6 +28,7 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.Urls;
 import org.candour.web.common.savedforms.SavedForms;
+import org.candour.web.people.admin.AccountProfiles;
 import org.candour.web.people.admin.OperatorController;
 
 /**
@@ -42,6 +44,8 @@ public class HomePageController extends AbstractController {
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject OperatorAccessService operating;
   @Inject SavedForms savedForms;
+  @Inject PendingInvitationService invitations;
+  @Inject AccountProfiles profiles;
 
   @GET
   public Response enter(
@@ -54,6 +58,9 @@ public class HomePageController extends AbstractController {
     boolean operates = operating.isOperator(person);
     if (all.isEmpty() && operates) {
       return PageResponses.redirectTo(OperatorController.ADDRESS);
+    }
+    if (all.isEmpty() && !invitations.find(profiles.of(person, request)).isEmpty()) {
+      return PageResponses.redirectTo(OwnInvitationsController.ADDRESS);
     }
     if (all.size() > 1 && !operates && all.stream().allMatch(in -> isScrutineerOnly(in, person))) {
       return PageResponses.redirectTo(ScrutineerMenu.HOME);

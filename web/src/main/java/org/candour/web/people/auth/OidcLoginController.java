@@ -30,6 +30,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
+import org.candour.web.people.admin.InvitedSignIn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public class OidcLoginController extends AbstractController {
   private static final Logger LOG = Logger.getLogger(OidcLoginController.class.getName());
 
   @Inject OidcLogin oidc;
+  @Inject InvitedSignIn invitedSignIn;
   @Inject BrowserSessionService sessions;
 
   @GET
@@ -53,7 +55,9 @@ public class OidcLoginController extends AbstractController {
     try {
       String target = SignInController.safeRedirectTarget(to);
       OidcLogin.LoginRedirect departure =
-          create == null ? oidc.startLogin(target) : oidc.startRegistration(target);
+          create == null
+              ? oidc.startLogin(target)
+              : oidc.startRegistration(target, invitedSignIn.address(target));
       return Response.seeOther(departure.address())
           .header(HttpHeaders.SET_COOKIE, departure.cookie())
           .build();
@@ -70,12 +74,14 @@ public class OidcLoginController extends AbstractController {
     try {
       OidcLogin.LoginResult arrival =
           oidc.completeLogin(request.getQueryString(), cookies(request));
+      PersonId account = person(arrival);
+      String next =
+          invitedSignIn.complete(
+              SignInController.safeRedirectTarget(arrival.to()),
+              account,
+              oidc.profile(arrival.ticket()));
       return sessions
-          .begin(
-              request,
-              person(arrival),
-              Optional.of(arrival.ticket()),
-              SignInController.safeRedirectTarget(arrival.to()))
+          .begin(request, account, Optional.of(arrival.ticket()), next)
           .header(HttpHeaders.SET_COOKIE, arrival.cookie())
           .build();
     } catch (ScopeRefusedException refused) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.returns.PendingReturnApproval;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.policy.VersionService;
@@ -34,6 +35,7 @@ import org.candour.web.policy.tasks.OpenQuestions;
 @ApplicationScoped
 public class AttentionLinks {
   @Inject VersionService versionService;
+  @Inject EmailAvailability email;
 
   /** Describing a whole policy is slow, so it is done once for each partnership's framework. */
   private final Map<PartnershipId, OpenSentences> openSentences = new ConcurrentHashMap<>();
@@ -48,6 +50,7 @@ public class AttentionLinks {
             approvals(caller, pending, attention.approvals()),
             accessRequests(caller, pending),
             accounts(caller, attention.accounts()),
+            attention.noAddress() ? ownAddress(caller) : List.<Link>of(),
             attention.learning().stream().map(SharedLearningLine::task).toList(),
             returnedDrafts(caller, attention.returnedDraft()),
             attention.inheritedChanges() ? versionsWithWithdrawnChanges(caller) : List.<Link>of(),
@@ -110,6 +113,18 @@ public class AttentionLinks {
                     request.name() + " has asked for access to case " + request.reference(),
                     CaseHeader.url(caller, request.reference()) + "/access"))
         .toList();
+  }
+
+  /** A manager who was appointed by account id has no address until they enter one. */
+  private List<Link> ownAddress(Caller caller) {
+    return caller.inBusinessUnit() && email.isEnabled(caller)
+        ? List.of(
+            Link.to(
+                "Add your email address. We cannot email you without it",
+                Urls.of("p", caller.user().partnership().value(), "people", "name")
+                    + "?who="
+                    + Urls.encode(caller.user().person().value())))
+        : List.of();
   }
 
   /** Accounts that used an invitation link and have no access until they are confirmed. */

@@ -51,10 +51,8 @@ public class NimbusOidcLogin implements OidcLogin {
   /** Allowance for clock skew and for the time taken to redeem the code. */
   private static final Duration LEEWAY = Duration.ofMinutes(2);
 
-  private static final Duration TIME_TO_SIGN_IN = Duration.ofMinutes(10);
-
   /** Allows for verifying an email address and installing an authenticator app. */
-  private static final Duration TIME_TO_REGISTER = Duration.ofHours(1);
+  private static final Duration TIME_TO_SIGN_IN = Duration.ofHours(1);
 
   /** How long the provider is assumed to be available after it has responded. */
   private static final Duration ASSUMED_AVAILABLE = Duration.ofSeconds(10);
@@ -98,7 +96,7 @@ public class NimbusOidcLogin implements OidcLogin {
   @Override
   public LoginRedirect startLogin(String to) throws LoginFailedException {
     requireAvailable();
-    return start(to, TIME_TO_SIGN_IN, request -> request);
+    return start(to, request -> request);
   }
 
   @Override
@@ -116,10 +114,13 @@ public class NimbusOidcLogin implements OidcLogin {
   }
 
   @Override
-  public LoginRedirect startRegistration(String to) throws LoginFailedException {
+  public LoginRedirect startRegistration(String to, Optional<String> email)
+      throws LoginFailedException {
     requireAvailable();
     return supportsRegistration()
-        ? start(to, TIME_TO_REGISTER, request -> request.prompt(new Prompt(Prompt.Type.CREATE)))
+        ? start(
+            to,
+            request -> request.prompt(new Prompt(Prompt.Type.CREATE)).loginHint(email.orElse(null)))
         : startLogin(to);
   }
 
@@ -136,8 +137,7 @@ public class NimbusOidcLogin implements OidcLogin {
     availableUntil = clock.instant().plus(ASSUMED_AVAILABLE);
   }
 
-  private LoginRedirect start(
-      String to, Duration allowed, UnaryOperator<AuthenticationRequest.Builder> options)
+  private LoginRedirect start(String to, UnaryOperator<AuthenticationRequest.Builder> options)
       throws LoginFailedException {
     OidcLoginAttempt attempt = OidcLoginAttempt.start(to);
     AuthenticationRequest.Builder request =
@@ -152,7 +152,7 @@ public class NimbusOidcLogin implements OidcLogin {
             .codeChallenge(attempt.verifier(), CodeChallengeMethod.S256)
             .maxAge(Math.toIntExact(requireSettings().fresh().toSeconds()));
     return new LoginRedirect(
-        options.apply(request).build().toURI(), attempt.cookie(address, allowed));
+        options.apply(request).build().toURI(), attempt.cookie(address, TIME_TO_SIGN_IN));
   }
 
   @Override
@@ -168,8 +168,7 @@ public class NimbusOidcLogin implements OidcLogin {
                         Why.NOT_BEGUN, "no sign-in was started in this browser"));
     if (!response.indicatesSuccess()
         && OAuth2Error.INVALID_SCOPE.equals(response.toErrorResponse().getErrorObject())) {
-      LoginRedirect retry =
-          start(attempt.to(), TIME_TO_SIGN_IN, request -> request.scope(new Scope("openid")));
+      LoginRedirect retry = start(attempt.to(), request -> request.scope(new Scope("openid")));
       throw new ScopeRefusedException(
           retry.address(), List.of(attempt.expiredCookie(address), retry.cookie()));
     }
@@ -262,7 +261,6 @@ public class NimbusOidcLogin implements OidcLogin {
     LoginRedirect retry =
         start(
             attempt.to(),
-            TIME_TO_REGISTER,
             request ->
                 request
                     .prompt(new Prompt(Prompt.Type.LOGIN))

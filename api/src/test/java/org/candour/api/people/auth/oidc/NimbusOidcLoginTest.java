@@ -128,7 +128,7 @@ class NimbusOidcLoginTest {
   @Test
   void offers_no_registration_unless_the_provider_has_it() throws Exception {
     assertFalse(broker.offersRegistration());
-    departure = broker.startRegistration("/");
+    departure = broker.startRegistration("/", Optional.of("jo@school.example"));
     assertEquals("", authorisationParameter("prompt"));
   }
 
@@ -178,7 +178,7 @@ class NimbusOidcLoginTest {
   void sets_an_http_only_cookie_that_reveals_neither_state_nor_nonce() {
     String cookie = departure.cookie();
     assertTrue(cookie.startsWith("__Host-candour-door-"), cookie);
-    assertTrue(cookie.contains("; HttpOnly; SameSite=Lax; Secure; Max-Age=600"), cookie);
+    assertTrue(cookie.contains("; HttpOnly; SameSite=Lax; Secure; Max-Age=3600"), cookie);
     assertFalse(
         cookie.contains(authorisationParameter("state"))
             || cookie.contains(authorisationParameter("nonce")),

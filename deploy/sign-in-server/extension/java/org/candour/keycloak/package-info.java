@@ -1,0 +1,5 @@
+/**
+ * The steps that Candour adds to Keycloak's flows. They run inside Keycloak, which still stores and
+ * checks every password, authenticator app, passkey and recovery code.
+ */
+package org.candour.keycloak;

@@ -1,0 +1,2 @@
+<#import "sign-in.ftl" as signIn>
+<@signIn.page withPassword=false/>

@@ -1,0 +1,99 @@
+package org.candour.application.messaging.mail;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
+
+/** The returns that an invited person will be able to send once they accept. */
+record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
+  /**
+   * Words each outstanding request. The invitee may never have read it, so a reminder repeats it in
+   * full.
+   */
+  List<MailItem> render(MailSender sender, boolean reminder) {
+    TaskRepository tasks = context.tx().repository(TaskRepository.class);
+    return tasks
+        .ofCases(context.partnership(), tasks.dependingOnPeople(context.partnership()))
+        .entrySet()
+        .stream()
+        .flatMap(
+            inCase ->
+                inCase.getValue().stream()
+                    .filter(task -> includes(inCase.getKey(), task))
+                    .map(task -> render(inCase.getKey(), task, sender, reminder)))
+        .sorted(
+            Comparator.comparing((MailItem item) -> item.due().orElse(LocalDate.MAX))
+                .thenComparing(MailItem::subject))
+        .toList();
+  }
+
+  private MailItem render(String caseId, Task task, MailSender sender, boolean reminder) {
+    CaseRow row = context.tx().cases().byId(context.partnership(), caseId).orElseThrow();
+    LoadedCase loaded = context.data().cases().load(row, context.now());
+    MailItem request =
+        new TaskMailRenderer(context, sender)
+            .task(MailKind.YOURS, task, loaded.assessment(), row.reference());
+    if (task.dueBefore()
+        .filter(due -> !task.isTarget() && !context.now().isBefore(due))
+        .isPresent()) {
+      return request.withOpening(TaskMailText.SECURE_RECORDS + ".");
+    }
+    return reminder || wasChased(loaded.caseFile(), task) ? request.asReminder() : request;
+  }
+
+  /**
+   * Whether the task is a current return of the invitee's agency, in a case that will open for
+   * them.
+   */
+  boolean includes(String caseId, Task task) {
+    if (task.kind() != Task.Kind.RETURN || !task.isCurrent(context.now())) {
+      return false;
+    }
+    List<Appointment> reserved =
+        context
+            .data()
+            .contacts()
+            .appointments()
+            .getOrDefault(task.owner().agency().orElse(""), List.of())
+            .stream()
+            .filter(appointment -> appointment.person().equals(invitee.person()))
+            .toList();
+    if (reserved.isEmpty()) {
+      return false;
+    }
+    LoadedCase loaded = context.data().cases().load(caseId, context.now());
+    CaseFile now = loaded.caseFile();
+    CaseFile joined =
+        new CaseFile(
+            now.subject(),
+            now.journal(),
+            now.frameworks(),
+            now.calendar(),
+            new Appointments(
+                Stream.concat(now.appointments().all().stream(), reserved.stream()).toList()));
+    return new CaseTasks(joined, loaded.assessment()).isFor(task, invitee.person())
+        && Engine.checkAccess(joined, loaded.assessment(), invitee.person()).open();
+  }
+
+  private boolean wasChased(CaseFile caseFile, Task task) {
+    return caseFile.journal().stream()
+        .filter(entry -> !entry.metadata().recorded().isBefore(invitee.since()))
+        .anyMatch(
+            entry ->
+                entry.event() instanceof AgencyEvent.AgenciesAsked asked
+                    && asked.again()
+                    && task.owner().agency().filter(asked.agencies()::contains).isPresent());
+  }
+}
