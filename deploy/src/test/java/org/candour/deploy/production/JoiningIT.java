@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ class JoiningIT extends AbstractKeycloakTest {
         ann.refers(
             "adult-rapid-review",
             "cnwl",
-            BrowserUser.weekdaysAgo(1),
+            LondonTime.dayOf(Instant.now()),
             Map.of(
                 "subject",
                 "adult",

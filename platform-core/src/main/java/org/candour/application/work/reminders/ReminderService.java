@@ -108,7 +108,7 @@ public record ReminderService(QueryRunner queries) {
                   context.data().calendar().isWorkingDay(today)
                       && !LocalTime.ofInstant(context.now(), LondonTime.LONDON)
                           .isBefore(EARLIEST_TIME);
-              return hours && !context.data().closed() && !context.reachablePeople().isEmpty()
+              return hours && !context.data().closed() && hasRecipients(context)
                   ? Stream.of(
                           context.reachablePeople().stream(),
                           context.reachablePeople().stream()
@@ -120,6 +120,11 @@ public record ReminderService(QueryRunner queries) {
                       .toList()
                   : List.<PersonId>of();
             });
+  }
+
+  private static boolean hasRecipients(MailEnqueuer context) {
+    return !context.reachablePeople().isEmpty()
+        || context.data().contacts().people().keySet().stream().anyMatch(PersonId::isProvisional);
   }
 
   private static Authority authority(MailEnqueuer context) {
