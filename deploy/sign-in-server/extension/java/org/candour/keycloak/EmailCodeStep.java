@@ -21,6 +21,7 @@ import org.keycloak.organization.OrganizationProvider;
 import org.keycloak.protocol.oidc.OIDCLoginProtocol;
 import org.keycloak.services.Urls;
 import org.keycloak.services.validation.Validation;
+import org.keycloak.sessions.AuthenticationSessionModel;
 
 /**
  * Identifies a user by an emailed code, and creates the account if there is none. Registering,
@@ -49,6 +50,7 @@ public final class EmailCodeStep extends AbstractStep {
 
   @Override
   public void authenticate(AuthenticationFlowContext context) {
+    forgetCreatePrompt(context.getAuthenticationSession());
     Optional<EmailCode.Sent> sent = code(context).sent();
     String hint =
         normalise(
@@ -143,6 +145,13 @@ public final class EmailCodeStep extends AbstractStep {
     return organisation != null
         && organisation.isEnabled()
         && organisation.getIdentityProviders().anyMatch(IdentityProviderModel::isEnabled);
+  }
+
+  /** Keycloak would pass it on, and ask the user's organisation to register them. */
+  private static void forgetCreatePrompt(AuthenticationSessionModel attempt) {
+    if ("create".equals(attempt.getClientNote(OIDCLoginProtocol.PROMPT_PARAM))) {
+      attempt.removeClientNote(OIDCLoginProtocol.PROMPT_PARAM);
+    }
   }
 
   /** The ordinary flow sends staff on to their organisation. */

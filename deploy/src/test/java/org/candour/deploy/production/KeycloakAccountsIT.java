@@ -226,6 +226,7 @@ class KeycloakAccountsIT extends AbstractKeycloakTest {
     expect(page, "You do not have a role");
 
     addPasskeyDevice(page);
+    page.setViewportSize(1280, 800); // the account console hides its buttons in a menu on a phone
     page.navigate(keycloak.issuer() + "/account/account-security/signing-in");
     page.locator("[data-testid='webauthn/create']").click();
     press(page, "Create a passkey");

@@ -117,7 +117,7 @@ public class AttentionLinks {
 
   /** A manager who was appointed by account id has no address until they enter one. */
   private List<Link> ownAddress(Caller caller) {
-    return caller.inBusinessUnit() && email.isEnabled(caller)
+    return caller.canManageAccounts() && email.isEnabled(caller)
         ? List.of(
             Link.to(
                 "Add your email address. We cannot email you without it",
