@@ -237,7 +237,7 @@ class KeycloakAccountsIT extends AbstractKeycloakTest {
     page.locator("#username").fill("gp@surgery.example");
     submit(page, "password", PASSWORD + " 2");
     page.getByText("Try another way").click();
-    page.getByText("Passkey").first().click();
+    press(page, "Use your fingerprint");
     press(page, "Sign in with Passkey");
     expect(page, "You do not have a role");
   }
