@@ -281,6 +281,9 @@ final class OwnTenantCrawl {
     if (route.endsWith("/{agency}/upload/check")) {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/upload/check");
     }
+    if (route.equals("/invitations")) {
+      return redirected("^.*/notes$", route);
+    }
     if (route.endsWith("/proposals/{place}")) {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/proposals/1");
     }
