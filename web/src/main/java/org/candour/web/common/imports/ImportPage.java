@@ -20,7 +20,7 @@ import org.candour.web.common.form.Question;
  * @param previews the preview, if there is one
  */
 public record ImportPage(Wording wording, List<Preview> previews) {
-  private static final int SHOWN_ROWS = 20;
+  private static final int SHOWN_ROWS = 100;
 
   /**
    * What differs between the kinds of import.
