@@ -678,11 +678,35 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- deploy/sign-in-server/build calls this, so that Keycloak's extension gets the same checks as the modules -->
+            <id>sign-in-server</id>
+            <inherited>false</inherited>
+            <configuration>
+              <compileSourceRoots>${project.basedir}/deploy/sign-in-server/extension/java</compileSourceRoots>
+              <outputDirectory>${project.basedir}/deploy/target/sign-in-server/classes</outputDirectory>
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:-path</arg>
+                <arg>-classpath</arg>
+                <arg>${env.KEYCLOAK_LIBRARIES}${settings.localRepository}/org/jspecify/jspecify/${jspecify.version}/jspecify-${jspecify.version}.jar</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>2.44.5</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>sign-in-server/extension/java/**/*.java</include>
+            </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>

@@ -1,6 +1,7 @@
 package org.candour.keycloak;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.keycloak.Config;
 import org.keycloak.authentication.Authenticator;
 import org.keycloak.authentication.AuthenticatorFactory;
@@ -34,7 +35,7 @@ abstract class AbstractStep implements Authenticator, AuthenticatorFactory {
   }
 
   @Override
-  public String getReferenceCategory() {
+  public @Nullable String getReferenceCategory() {
     return null;
   }
 

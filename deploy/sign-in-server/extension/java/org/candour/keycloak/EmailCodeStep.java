@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.keycloak.authentication.AuthenticationFlowContext;
 import org.keycloak.authentication.AuthenticationFlowError;
 import org.keycloak.email.EmailException;
@@ -189,7 +190,7 @@ public final class EmailCodeStep extends AbstractStep {
         && Validation.isEmailValid(address);
   }
 
-  private static String normalise(String typed) {
+  private static String normalise(@Nullable String typed) {
     return Objects.toString(typed, "").strip().toLowerCase(Locale.ROOT);
   }
 }
