@@ -31,6 +31,7 @@ class HomeListRepositoryTest {
     assertThat(of(db, new PersonId("nobody")))
         .containsExactlyInAnyOrder(
             HomeList.ACCESS_REQUESTS,
+            HomeList.PUBLIC_REFERRALS,
             HomeList.DISCLOSURE_TASKS,
             HomeList.SETUP_TASKS,
             HomeList.FAILED_MESSAGES);
