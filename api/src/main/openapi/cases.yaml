@@ -301,16 +301,16 @@ paths:
               schema: { $ref: "#/components/schemas/PublicReferrals" }
         "400": { $ref: "#/components/responses/BadInput" }
     post:
-      operationId: turnPublicReferralForm
+      operationId: changePublicReferrals
       tags: [cases]
-      summary: Turn the public referral form on or off
+      summary: Turn the public referral form on or off, or decline several referrals
       description: >
         Business unit only. A sandbox cannot turn it on.
       requestBody:
         required: true
         content:
           application/json:
-            schema: { $ref: "#/components/schemas/PublicPageEntry" }
+            schema: { $ref: "#/components/schemas/PublicReferralsEntry" }
             example: { turn: "on" }
       responses:
         "200":
@@ -1915,6 +1915,20 @@ components:
             properties:
               name: { type: string, maxLength: 200 }
               content: { type: string, format: byte, maxLength: 2097152 }
+    PublicReferralsEntry:
+      type: object
+      description: Give either `turn` or `decline`.
+      additionalProperties: false
+      properties:
+        turn: { type: string, enum: ["on", "off"] }
+        decline:
+          type: object
+          description: If one of the referrals has already been decided, none is declined.
+          required: [referrals, reason]
+          additionalProperties: false
+          properties:
+            referrals: { type: array, minItems: 1, items: { type: string, maxLength: 200 } }
+            reason: { type: string }
     PublicReferralAction:
       type: object
       required: [do]

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
@@ -29,6 +30,8 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
+import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
@@ -62,6 +65,8 @@ class PartnershipTransferTest {
   private static Path file;
   private static String reference;
   private static Path headsKey;
+  private static String waiting;
+  private static String declined;
 
   @BeforeAll
   static void export() throws Exception {
@@ -81,6 +86,10 @@ class PartnershipTransferTest {
                 UNIT.person(), "Hannah O’Neill 😀", "county-council", "partnership-manager")));
     reference = refer();
     attach();
+    var referrals = new KentReferrals(from, UNIT, NOW);
+    waiting = referrals.send("Nia Alder");
+    declined = referrals.send("Oli Alder");
+    referrals.execute(new DeclineReferral(declined, "Another area."));
     from.at(NOW)
         .retention()
         .execute(
@@ -213,6 +222,16 @@ class PartnershipTransferTest {
         Files.readString(to.headsFolder().heads("kent")));
     String again = imported(file);
     assertTrue(again.contains("already exists on this installation"), again);
+
+    var referrals = new KentReferrals(to, UNIT, NOW);
+    referrals.assertWhole(waiting, "Nia Alder");
+    referrals.assertWhole(declined, "Oli Alder");
+    assertEquals("Another area.", referrals.view(declined).reason());
+    assertTrue(
+        referrals
+            .execute(new AcceptReferral(waiting, Optional.empty()))
+            .caseReference()
+            .isPresent());
   }
 
   /** Covers the unsigned archives that earlier releases wrote. */

@@ -34,10 +34,14 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
+import org.candour.application.common.command.PublicReferralCommand.EraseReferral;
+import org.candour.application.common.command.PublicReferralCommand.HoldReferral;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -93,6 +97,8 @@ class RestoredDatabaseTest {
   private static Path keys;
   private static String kept;
   private static String lost;
+  private static String keptReferral;
+  private static List<PublicReferralView> erasedReferrals;
   private static RetainedRecordId pastItsTime;
 
   @BeforeAll
@@ -121,12 +127,25 @@ class RestoredDatabaseTest {
                 ofDudley(NIGHT),
                 new RetentionCommand.PlaceHold("A claim."),
                 CommandOptions.now()));
+    var referrals = new KentReferrals(from, UNIT, NIGHT);
+    keptReferral = referrals.send("Nia Alder");
+    String waiting = referrals.send("Oli Alder");
+    String held = referrals.send("Pia Alder");
+    referrals.execute(new DeclineReferral(held, "Another area."));
+    referrals.execute(new HoldReferral(held, true, "A claim."));
     signHeads(from, NIGHT);
     backup = from.home().folder().resolve("monday");
     keys = from.home().folder().resolve("monday-keys");
     String output = backedUp(backup, keys);
     assertTrue(output.startsWith("0 "), output);
     erase(kept);
+    var later = new KentReferrals(from, UNIT, DAY);
+    erasedReferrals =
+        List.of(
+            later.execute(new DeclineReferral(waiting, "Another area.")),
+            later.execute(new HoldReferral(held, false, "Settled.")));
+    later.execute(new EraseReferral(waiting, "They asked."));
+    later.execute(new EraseReferral(held, "They asked."));
     done(
         from.at(DAY)
             .retention()
@@ -239,6 +258,18 @@ class RestoredDatabaseTest {
             .history()
             .toString();
     assertTrue(actual.contains("RetentionEnded") && !actual.contains(NAME), actual);
+  }
+
+  private static void public_referrals_are_back_unless_they_were_erased() throws IOException {
+    var referrals = new KentReferrals(to, UNIT, EVENING);
+    referrals.assertWhole(keptReferral, "Nia Alder");
+    for (PublicReferralView before : erasedReferrals) {
+      PublicReferralView after = referrals.view(before.item().row().reference());
+      assertEquals(Optional.empty(), after.sent());
+      assertFalse(after.item().row().held());
+      assertTrue(after.item().decidedBy().isPresent());
+      assertEquals(Optional.empty(), to.files(EVENING).openChecked(UNIT, before.files().get(0)));
+    }
   }
 
   private static void attach() throws IOException {
@@ -356,6 +387,7 @@ class RestoredDatabaseTest {
     assertFalse(view.history().toString().contains(NAME), "erased since the backup");
     assertTrue(to.at(EVENING).cases().view(UNIT, lost).isEmpty());
     assertArrayEquals(NOTE, file());
+    public_referrals_are_back_unless_they_were_erased();
     holds_survive_and_expired_records_are_erased_as_expired();
     String now = verified(to.heads());
     assertTrue(now.startsWith("0 "), now);

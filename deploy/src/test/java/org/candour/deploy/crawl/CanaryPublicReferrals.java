@@ -32,7 +32,11 @@ record CanaryPublicReferrals(CanaryCase subject) {
             "{'do': 'decline', 'reason': '$DECLINE_REASON'}");
     subject.remember("referral file", declined.at("/files/0/id").asText());
     String erased = send(Canary.ERASED_REFERRAL);
-    subject.post(Role.UNIT, erased, "{'do': 'decline', 'reason': '$ERASED_REFERRAL'}");
+    subject.post(
+        Role.UNIT,
+        subject.api() + "/public-referrals",
+        "{'decline': {'referrals': ['%s'], 'reason': '$ERASED_REFERRAL'}}"
+            .formatted(erased.substring(erased.lastIndexOf('/') + 1)));
     subject.post(
         Role.UNIT,
         erased,

@@ -38,6 +38,9 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
     if (what.equals("recordOnAudit") && name.isEmpty()) {
       needed.add("name"); // for the configured value of `do`
     }
+    if (what.equals("changePublicReferrals")) {
+      needed.add("turn"); // it needs either this or `decline`
+    }
     if (what.equals("recordOnReviewDocument")) {
       needed.addAll(Set.of("version", "bodies", "closes")); // for the first value of `do`
     }

@@ -326,6 +326,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("ended", "");
     all.put("asked", "yes");
     all.put("show", "");
+    all.put("select", "all");
     all.put("preview", "");
     all.put("/change:do", "close");
     all.put("record-nil-return:answer", "nil");
@@ -747,6 +748,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             "/api/partnerships/" + story.partnership() + "/public-referrals/" + reference,
             "{'do': 'decline', 'reason': '" + mark + "'}");
     all.put("referral", reference);
+    all.put("referrals", reference);
     all.put("listPublicReferrals:show", "declined");
     for (String where : List.of("getFileOfPublicReferral", "{referral}/files")) {
       all.put(where + ":file", declined.at("/files/0/id").asText());

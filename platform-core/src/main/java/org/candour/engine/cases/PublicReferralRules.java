@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,15 +20,21 @@ public record PublicReferralRules(Framework framework) {
   /** Answers of these kinds name the partnership's own people or cases. */
   private static final Set<FieldKind> INTERNAL = Set.of(FieldKind.PERSON, FieldKind.CASES);
 
-  /** Returns the types of review that the public form offers on a day. */
+  /** These concepts are a partner agency's own business, and ask for no review of a case. */
+  private static final Set<String> BETWEEN_PARTNERS =
+      Set.of("escalation", "single-agency learning");
+
+  /** Returns the types that the public form offers on a day: reviews first, then notices. */
   public List<ReviewType> types(LocalDate day) {
     return framework.caseTypes().stream()
         .filter(type -> !type.isAssurance() && type.until().filter(day::isAfter).isEmpty())
+        .filter(type -> !BETWEEN_PARTNERS.contains(type.concept()))
         .filter(type -> !agencies(type).isEmpty())
         .filter(
             type ->
                 type.referral().askedQuestions().stream()
                     .noneMatch(question -> INTERNAL.contains(question.field().kind())))
+        .sorted(Comparator.comparing(type -> type.concept().equals("notice of a death")))
         .toList();
   }
 

@@ -11,14 +11,18 @@ import org.candour.proof.ByteString;
 /** The JDBC repository for the text of attachments. */
 public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   private static final String ATTACHED =
-      " from attached_file f join file_entry e on e.partnership = f.partnership and e.file = f.id"
+      " from attached_file f left join file_entry e on e.partnership = f.partnership and e.file = f.id"
+          + " left join referral_file r on r.partnership = f.partnership and r.file = f.id"
           + " left join file_text t on t.partnership = f.partnership and t.file = f.id"
-          + " where f.partnership = ? and f.sealed_key is not null and f.scan in ('NONE', 'CLEAN')";
+          + " where f.partnership = ? and f.sealed_key is not null and f.scan in ('NONE', 'CLEAN')"
+          + " and (e.file is not null or r.file is not null)";
+  private static final String SELECT = "select f.id, coalesce(e.subject, r.referral), ";
 
   @Override
   public List<Attached> unread(PartnershipId partnership, int maximum) {
     return sql.query(
-        "select f.id, e.subject, e.place"
+        SELECT
+            + "coalesce(e.place, 0)"
             + ATTACHED
             + " and t.file is null order by f.id desc limit ?",
         row -> new Attached(row.getString(1), row.getString(2), row.getLong(3)),
@@ -40,7 +44,8 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   @Override
   public List<EncryptedText> after(PartnershipId partnership, Form form, String file, int maximum) {
     return sql.query(
-        "select f.id, e.subject, f.sealed_key, "
+        SELECT
+            + "f.sealed_key, "
             + column(form)
             + ATTACHED
             + " and t.file > ? order by t.file limit ?",
@@ -52,7 +57,7 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   public Optional<EncryptedText> find(PartnershipId partnership, Form form, String file) {
     return sql
         .query(
-            "select f.id, e.subject, f.sealed_key, " + column(form) + ATTACHED + " and t.file = ?",
+            SELECT + "f.sealed_key, " + column(form) + ATTACHED + " and t.file = ?",
             SqlFileTextRepository::text,
             List.of(partnership.value(), file))
         .stream()

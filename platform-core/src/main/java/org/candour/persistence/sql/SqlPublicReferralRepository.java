@@ -160,7 +160,8 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
       PublicReferralRow.Decided decided,
       String reason) {
     sql.update(
-        "update public_referral set state = 'DECLINED', decided_by = ?, decided_at = ?, reason = ?"
+        "update public_referral set state = 'DECLINED', decided_by = ?, decided_at = ?, reason = ?,"
+            + " fingerprint = null"
             + ONE,
         decided.by().value(),
         SqlTimestamps.forStorage(decided.at()),
@@ -184,10 +185,15 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
         tenant,
         tenant,
         reference);
+    sql.update(
+        "delete from file_text where partnership = ? and file in (select file" + FILES + ")",
+        tenant,
+        tenant,
+        reference);
     sql.update("delete" + FILES, tenant, reference);
     sql.update(
         "update public_referral set state = 'ERASED', content = null, reason = '',"
-            + " email = null, fingerprint = null"
+            + " email = null, fingerprint = null, held = false"
             + ONE,
         tenant,
         reference);

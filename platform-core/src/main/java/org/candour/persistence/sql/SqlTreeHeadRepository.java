@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.records.audittrail.TreeHeadRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
@@ -128,6 +130,16 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
 
   @Override
   public List<String> erased(PartnershipId partnership, List<String> subjects) {
+    List<String> erased = new ArrayList<>(erasedValues(partnership, subjects));
+    if (subjects.isEmpty() || subjects.contains(Ids.ofPartnership(partnership))) {
+      new SqlPublicReferralRepository(sql)
+          .inState(partnership, PublicReferralRow.State.ERASED)
+          .forEach(row -> erased.add(PUBLIC_REFERRAL + " " + row.reference()));
+    }
+    return erased;
+  }
+
+  private List<String> erasedValues(PartnershipId partnership, List<String> subjects) {
     return subjects.isEmpty()
         ? erasedIn(partnership, subjects)
         : Sql.batches(subjects).stream()

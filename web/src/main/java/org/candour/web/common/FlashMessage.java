@@ -20,6 +20,7 @@ public enum FlashMessage {
   REFERRAL_ACCEPTED("Referral accepted. Its deadlines count from when it was received."),
   REFERRAL_ADDED("The referral has been added to this case as a shared note, with any files."),
   REFERRAL_DECLINED("Referral declined."),
+  REFERRALS_DECLINED("The referrals that you selected have been declined."),
   REFERRAL_ERASED("The referral has been erased."),
   REFERRAL_FORM_ON("The public referral form is on."),
   REFERRAL_FORM_OFF("The public referral form is off."),

@@ -12,6 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -83,8 +84,28 @@ public class ReferralInboxResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response turn(JsonRequest json) {
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response change(JsonRequest json) {
     TenantUser user = caller().user();
+    return json.optionalObject(
+            "decline",
+            several ->
+                new PublicReferralCommand.DeclineReferrals(
+                    List.copyOf(several.texts("referrals")), several.narrative("reason")))
+        .map(command -> decline(user, command, json))
+        .orElseGet(() -> turn(user, json));
+  }
+
+  private Response decline(
+      TenantUser user, PublicReferralCommand.DeclineReferrals command, JsonRequest json) {
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        inbox.decline(user, command, CommandOptions.now()),
+        Response.Status.OK,
+        PublicReferralResponse.Listed::of);
+  }
+
+  private Response turn(TenantUser user, JsonRequest json) {
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
     return OutcomeResponses.withoutETag(

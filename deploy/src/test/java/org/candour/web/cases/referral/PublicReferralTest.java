@@ -5,11 +5,13 @@ import static org.candour.deploy.publication.PublishingCase.done;
 import static org.candour.web.cases.referral.ReferralDesk.file;
 
 import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipInputStream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
@@ -29,6 +32,7 @@ import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInbox.Filter;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -44,6 +48,8 @@ import org.candour.application.messaging.mail.MailFailure;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.FieldKind;
@@ -65,6 +71,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A referral without an account")
 class PublicReferralTest {
   private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+  private static final String CONTACT =
+      "contact Northshire Partnership on 01632 960 100 or unit@example.org";
   private static InstallationFixture installation;
   private final ReferralDesk desk = new ReferralDesk(installation);
 
@@ -207,7 +215,7 @@ class PublicReferralTest {
     Response limited =
         desk.flow(answers).send(Optional::empty, () -> Optional.of(Duration.ofSeconds(150)), true);
     assertThat(limited.getStatus()).isEqualTo(429);
-    assertThat(html(limited)).contains("try again in 3 minutes", "A fall.");
+    assertThat(html(limited)).contains("try again in 3 minutes", CONTACT, "A fall.");
 
     PublicReferralFlow opened = desk.flow(answers);
     desk.turn(false);
@@ -285,9 +293,105 @@ class PublicReferralTest {
     IntStream.range(0, 1_000).forEach(number -> desk.send(desk.answers("Fall " + number)));
     assertThat(desk.count(Filter.WAITING)).isEqualTo(200);
     assertThat(sendPage(desk.answers("A scald.")))
-        .contains("cannot take your referral", "A scald.");
+        .contains("cannot take your referral", CONTACT, "A scald.");
     desk.waitDays(1);
     assertThat(desk.mail()).as("five receipts, and one email to the business unit").hasSize(6);
+    assertThat(html(desk.flow(FormData.empty()).pages().start())).contains(CONTACT);
+    assertThat(inboxPage("mo")).contains("is refusing new referrals");
+
+    done(
+        desk.decline(
+            "mo",
+            "Junk.",
+            desk.waiting("mo").items().rows().stream()
+                .map(item -> item.row().reference())
+                .toArray(String[]::new)));
+
+    assertThat(inboxPage("mo")).doesNotContain("is refusing new referrals");
+    assertThat(sendPage(desk.answers("A scald."))).contains("Referral received");
+  }
+
+  private String inboxPage(String person) {
+    ReferralInbox listed = desk.waiting(person);
+    return TEMPLATES.render(
+        "cases/referral/inbox.vm",
+        Map.of(
+            "page",
+            Page.plain("Referrals"),
+            "csrf",
+            Page.NO_FORM,
+            "view",
+            ReferralInboxPage.of(listed, desk.casework.referralInbox().senders(listed))));
+  }
+
+  @Test
+  void is_declined_with_others_or_not_at_all_and_can_then_be_made_again() {
+    String first = desk.sent("A fall.");
+    String second = desk.sent("A scald.");
+    String accepted = desk.sent("A cut.");
+    desk.accept(accepted);
+    assertThat(inboxPage("mo"))
+        .contains(
+            "Jo Penn, Larch House, " + desk.address,
+            "name=\"referrals\" type=\"checkbox\" value=\"" + first,
+            "> " + first + "</span>",
+            "?page=1&amp;select=all");
+    assertThat(inboxPage("eve")).contains(first).doesNotContain("Penn", "checkbox");
+    assertThat(desk.decline("eve", "Junk.", first)).isInstanceOf(Outcome.NotFound.class);
+    assertThat(
+            desk.decline("mo", "Junk.", first, new ReferralDesk(installation).sent("Elsewhere.")))
+        .isInstanceOf(Outcome.NotFound.class);
+    assertThat(refusal(desk.decline("mo", "Junk."))).contains("Select the referrals");
+    assertThat(refusal(desk.decline("sam", "Junk.", first, accepted)))
+        .contains("Mo has already accepted referral " + accepted);
+    assertThat(desk.count(Filter.WAITING)).isEqualTo(2);
+
+    assertThat(done(desk.decline("mo", "Junk.", first, second, first)).items().rows()).isEmpty();
+
+    assertThat(List.of(first, second))
+        .allMatch(referral -> desk.view("eve", referral).reason().equals("Junk."));
+    assertThat(desk.mail())
+        .filteredOn(mail -> mail.toString().contains("have declined"))
+        .hasSize(2);
+    assertThat(desk.sent("A fall.")).isNotEqualTo(first);
+  }
+
+  @Test
+  void has_its_files_searched_and_bundled_for_subject_access() throws IOException {
+    String referral =
+        done(desk.send(desk.answers("A fall."), file("Notes.txt", "Una Birch saw it.")))
+            .reference();
+    desk.maintenance.run("node", Duration.ofMinutes(1));
+
+    assertThat(recordsAbout("Una Birch")).containsExactly("referral:" + referral);
+    assertThat(bundledFiles(referral, List.of())).containsExactly("Una Birch saw it.");
+    assertThat(bundledFiles(referral, List.of("Nia Alder"))).as("the redacted copy").isEmpty();
+
+    String reference = desk.accept(referral).reference();
+    assertThat(recordsAbout("Una Birch")).containsExactly("case:" + reference);
+  }
+
+  private List<String> bundledFiles(String referral, List<String> redact) throws IOException {
+    var selection =
+        new Selection(
+            new PersonQuery(List.of("Una Birch"), Optional.empty()),
+            Map.of(new RecordId(RecordId.Kind.REFERRAL, referral), Selection.Scope.WHOLE),
+            Set.of());
+    ByteArrayOutputStream bundle = new ByteArrayOutputStream();
+    desk.casework
+        .subjectAccess()
+        .bundle(desk.user("mo"), selection, redact, desk.attachments)
+        .orElseThrow()
+        .writeTo(bundle);
+    List<String> texts = new ArrayList<>();
+    try (var zip = new ZipInputStream(new ByteArrayInputStream(bundle.toByteArray()))) {
+      for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (entry.getName().startsWith("attachments/")) {
+          texts.add(new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+        }
+      }
+    }
+    return texts;
   }
 
   @Test

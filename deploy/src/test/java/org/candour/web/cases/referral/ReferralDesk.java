@@ -21,6 +21,7 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
@@ -40,6 +41,8 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
+import org.candour.application.common.store.reports.LetterheadRepository;
+import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.InitialAppointmentService;
@@ -69,6 +72,7 @@ final class ReferralDesk {
   final PublicReferralService form;
   final AttachmentService attachments;
   final MailOutbox outbox;
+  final FileMaintenanceService maintenance;
   private final Store store;
   private Instant now = START;
 
@@ -82,11 +86,16 @@ final class ReferralDesk {
     form = new PublicReferralService(store, cache, clock, storage);
     attachments = new AttachmentService(store, cache, clock, storage);
     outbox = new MailOutbox(store, cache, clock);
+    maintenance = new FileMaintenanceService(store, storage, clock);
     ByteString text = ByteString.utf8(policy());
     store.inTransactionWithRetry(
         tx -> {
           TenantProvisioner.open(
               tx, partnership, InstallationFixture.TEXTS.framework(text), text, now);
+          tx.repository(LetterheadRepository.class)
+              .save(
+                  partnership,
+                  new LetterheadRow("", "01632 960 100", "unit@example.org", ByteString.utf8("")));
           return true;
         });
     LocalDate from = LocalDate.of(2026, 1, 1);
@@ -193,6 +202,22 @@ final class ReferralDesk {
 
   Outcome<PublicReferralView> execute(String person, PublicReferralCommand.OnReferral command) {
     return casework.referralInbox().execute(user(person), command, CommandOptions.now());
+  }
+
+  Outcome<ReferralInbox> decline(String person, String reason, String... referrals) {
+    return casework
+        .referralInbox()
+        .decline(
+            user(person),
+            new PublicReferralCommand.DeclineReferrals(List.of(referrals), reason),
+            CommandOptions.now());
+  }
+
+  ReferralInbox waiting(String person) {
+    return casework
+        .referralInbox()
+        .list(user(person), ReferralInbox.Filter.WAITING, 1)
+        .orElseThrow();
   }
 
   CaseView accept(String referral) {

@@ -13,6 +13,8 @@ import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.files.FileTextRepository;
 import org.candour.application.common.store.files.FileTextRepository.Attached;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.ReferralFile;
 import org.candour.document.upload.UploadReader;
 import org.candour.document.worker.UnreadableFileException;
 import org.candour.domain.criteria.SearchNormaliser;
@@ -33,25 +35,38 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
    */
   private static final Duration TURN = Duration.ofSeconds(10);
 
-  /** Indexes files that were too large on upload, awaited a virus scan or predate the index. */
+  /**
+   * Indexes files that were too large on upload, awaited a virus scan, came with a public referral
+   * or predate the index.
+   */
   void indexUnread(int maximum) {
     long end = System.nanoTime() + TURN.toNanos();
     for (Attached unread :
         store.inTransactionWithRetry(
             tx -> tx.repository(FileTextRepository.class).unread(partnership, maximum))) {
-      store
-          .inTransactionWithRetry(
-              tx -> tx.journals().after(partnership, unread.subject(), unread.sequence() - 1))
-          .stream()
-          .findFirst()
-          .flatMap(
-              entry ->
-                  JournalFormat.read(entry.content().array(), entry.format()).what().attachedFile())
-          .ifPresent(this::index);
+      store.inTransactionWithRetry(tx -> describe(tx, unread)).ifPresent(this::index);
       if (System.nanoTime() - end >= 0) {
         return;
       }
     }
+  }
+
+  private Optional<AttachedFile> describe(Store.Tx tx, Attached unread) {
+    if (unread.isOfReferral()) {
+      return tx
+          .repository(PublicReferralRepository.class)
+          .content(partnership, unread.subject())
+          .stream()
+          .flatMap(content -> content.files().stream())
+          .map(ReferralFile::stored)
+          .filter(file -> file.id().equals(unread.file()))
+          .findFirst();
+    }
+    return tx.journals().after(partnership, unread.subject(), unread.sequence() - 1).stream()
+        .findFirst()
+        .flatMap(
+            entry ->
+                JournalFormat.read(entry.content().array(), entry.format()).what().attachedFile());
   }
 
   /**

@@ -34,7 +34,7 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
   /**
    * The files that match.
    *
-   * @param subjects the ids of the cases and bodies that hold them
+   * @param subjects the ids of the cases, bodies and public referrals that hold them
    */
   public record Matches(Set<String> files, Set<String> subjects) {
     public static final Matches NONE = new Matches(Set.of(), Set.of());

@@ -15,10 +15,17 @@ import org.candour.domain.tenancy.PartnershipId;
  * What anyone may know of a partnership whose public form is on.
  *
  * @param telephone the number on its letterhead; empty if it has none
+ * @param otherWay a sentence on whom to contact if the form refuses a referral
+ * @param full whether too many referrals are waiting for it to take another
  * @param largestFile the size limit for each file, in bytes
  */
 public record OpenReferralForm(
-    Framework framework, List<ReviewType> types, String telephone, long largestFile) {
+    Framework framework,
+    List<ReviewType> types,
+    String telephone,
+    String otherWay,
+    boolean full,
+    long largestFile) {
   public Optional<ReviewType> type(String id) {
     return types.stream().filter(type -> type.id().equals(id)).findFirst();
   }

@@ -1,5 +1,6 @@
 package org.candour.application.cases.referral;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicReferralEvent.Handling;
 import org.candour.domain.rule.Reason;
@@ -56,26 +58,46 @@ final class PublicReferralHandler {
       hold(declined(view), hold);
     } else if (command instanceof PublicReferralCommand.EraseReferral erase) {
       erase(declined(view), erase);
+    } else if (command instanceof PublicReferralCommand.DeclineReferral decline) {
+      decline(List.of(decline.referral()), decline.reason());
     } else {
-      requireWaiting(view.item());
-      decide(view, command);
-      new PublicReferralNotifier(MailEnqueuer.of(context.request()))
-          .decided(command.referral(), context.person());
+      accept(view, command);
     }
   }
 
-  private void decide(PublicReferralView view, PublicReferralCommand.OnReferral command) {
-    String reference = command.referral();
-    if (command instanceof PublicReferralCommand.DeclineReferral decline) {
-      // The reason may name people, so it is kept and erased with the referral.
-      append(new PublicReferralEvent.PublicReferralHandled(reference, Handling.DECLINED, Map.of()));
-      referrals.decline(
-          context.partnership(),
-          reference,
-          decided(Optional.empty()),
-          requireReason(decline.reason()));
-      return;
+  void decline(List<String> references, String reason) {
+    if (references.isEmpty()) {
+      throw RollbackException.refused(
+          Reason.input("referrals", "Select the referrals to decline."));
     }
+    var reader = new PublicReferralReader(context.request());
+    List<JournalEvent> events = new ArrayList<>();
+    for (String reference : references) {
+      requireWaiting(
+          referrals
+              .find(context.partnership(), reference)
+              .map(reader::item)
+              .orElseThrow(() -> RollbackException.notFound("referral")));
+      // The reason may name people, so it is kept and erased with the referral.
+      events.add(
+          new PublicReferralEvent.PublicReferralHandled(reference, Handling.DECLINED, Map.of()));
+    }
+    requireReason(reason);
+    append(events);
+    for (String reference : references) {
+      referrals.decline(context.partnership(), reference, decided(Optional.empty()), reason);
+      emailOutcome(reference);
+    }
+  }
+
+  private void emailOutcome(String reference) {
+    new PublicReferralNotifier(MailEnqueuer.of(context.request()))
+        .decided(reference, context.person());
+  }
+
+  private void accept(PublicReferralView view, PublicReferralCommand.OnReferral command) {
+    requireWaiting(view.item());
+    String reference = command.referral();
     append(new PublicReferralEvent.PublicReferralHandled(reference, Handling.ACCEPTED, Map.of()));
     var transfer = new ReferralTransfer(context, view.item(), view.sent().orElseThrow());
     String caseId =
@@ -83,6 +105,7 @@ final class PublicReferralHandler {
             ? transfer.toExistingCase(add.caseReference())
             : transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
     referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));
+    emailOutcome(reference);
   }
 
   private PublicReferralRow.Decided decided(Optional<String> caseId) {
@@ -95,7 +118,9 @@ final class PublicReferralHandler {
           item.decidedBy().orElseThrow()
               + " has already "
               + (item.row().state() == PublicReferralRow.State.ACCEPTED ? "accepted" : "declined")
-              + " this referral. Your decision was not recorded.");
+              + " referral "
+              + item.row().reference()
+              + ". Your decision was not recorded.");
     }
   }
 
@@ -136,9 +161,12 @@ final class PublicReferralHandler {
   }
 
   private void append(PublicReferralEvent event) {
+    append(List.of(event));
+  }
+
+  private void append(List<JournalEvent> events) {
     Proposal proposal =
-        new CommandContext(context.request(), context.options().forFollowUp())
-            .proposal(List.of(event));
+        new CommandContext(context.request(), context.options().forFollowUp()).proposal(events);
     PartnershipJournal.of(context.request())
         .append(journal, proposal, false, context.caller().framework());
   }

@@ -3,7 +3,9 @@ package org.candour.application.cases.referral;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.ReferralFileStore;
@@ -16,9 +18,11 @@ import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.common.store.referral.PublicReferralRow.State;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
+import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
@@ -72,15 +76,40 @@ public record PublicReferralReader(RequestContext request) {
         .map(period -> period.from(LondonTime.dayOf(row.decided().orElseThrow().at())));
   }
 
-  private ReferralInbox.Item item(PublicReferralRow row) {
+  ReferralInbox.Item item(PublicReferralRow row) {
     return new ReferralInbox.Item(
         row,
         framework(row)
             .pathway(row.type())
             .map(ReviewType::name)
             .orElseGet(() -> Sentence.ofId(row.type())),
-        row.decided().map(decided -> PersonNames.nameOf(request.data().names(), decided.by())),
+        row.decided().map(decided -> nameOf(decided.by())),
         keptUntil(row));
+  }
+
+  private String nameOf(PersonId person) {
+    return person.equals(Actor.SERVICE.person())
+        ? "Candour"
+        : PersonNames.nameOf(request.data().names(), person);
+  }
+
+  /**
+   * Says who sent each of the referrals that is still held, by reference. The caller logs the
+   * access.
+   */
+  Map<String, String> senders(List<ReferralInbox.Item> items) {
+    Map<String, String> senders = new HashMap<>();
+    for (ReferralInbox.Item item : items) {
+      PublicReferralRow row = item.row();
+      referrals()
+          .content(request.partnership(), row.reference())
+          .map(
+              content ->
+                  new SentReferral(
+                      ReferralCodec.read(content.answers()), framework(row), List.of()))
+          .ifPresent(sent -> senders.put(row.reference(), sent.sender()));
+    }
+    return senders;
   }
 
   private Framework framework(PublicReferralRow row) {

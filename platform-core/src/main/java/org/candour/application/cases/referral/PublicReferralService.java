@@ -18,8 +18,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.referral.ReferralFile;
-import org.candour.application.common.store.reports.LetterheadRepository;
-import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -58,12 +56,9 @@ public class PublicReferralService {
     return new OpenReferralForm(
         intake.framework(),
         intake.types(),
-        intake
-            .tx()
-            .repository(LetterheadRepository.class)
-            .find(intake.partnership())
-            .map(LetterheadRow::telephone)
-            .orElse(""),
+        intake.letterhead().telephone(),
+        intake.otherWay(),
+        intake.isFull(),
         new ReferralFileStore(intake.partnership(), store, storage).largest());
   }
 

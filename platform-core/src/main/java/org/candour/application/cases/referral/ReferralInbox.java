@@ -14,6 +14,15 @@ import org.candour.application.common.store.referral.PublicReferralRow;
  * @param on whether the public form is on
  */
 public record ReferralInbox(Caller caller, boolean on, Filter filter, ListRows.Page<Item> items) {
+  /** Whether this is the waiting list, and so long that the form refuses further referrals. */
+  public boolean isFull() {
+    return on && filter == Filter.WAITING && items.total() >= ReferralIntake.MAX_WAITING;
+  }
+
+  public boolean canDecline() {
+    return caller.canManageCases() && filter == Filter.WAITING && !items.rows().isEmpty();
+  }
+
   /** Which referrals to list. */
   public enum Filter {
     WAITING,

@@ -1,7 +1,9 @@
 package org.candour.application.cases.referral;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -36,6 +38,26 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
         user, ReadKind.CASE, request -> reader(request).map(reader -> reader.inbox(filter, page)));
   }
 
+  /**
+   * Tells the business unit who sent the waiting referrals on a page, by reference, and logs that.
+   */
+  public Map<String, String> senders(ReferralInbox page) {
+    if (!page.canDecline()) {
+      return Map.of();
+    }
+    return queries
+        .find(
+            page.caller().user(),
+            ReadKind.PAPER,
+            request -> {
+              log(request, "Senders of waiting public referrals");
+              return reader(request)
+                  .filter(reader -> request.caller().canManageCases())
+                  .map(reader -> reader.senders(page.items().rows()));
+            })
+        .orElse(Map.of());
+  }
+
   public long count(TenantUser user, ReferralInbox.Filter filter) {
     return list(user, filter, 1).map(inbox -> inbox.items().total()).orElse(0L);
   }
@@ -48,15 +70,15 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
   private static Optional<PublicReferralView> viewAndLog(RequestContext request, String reference) {
     Optional<PublicReferralView> view = reader(request).flatMap(reader -> reader.view(reference));
     if (view.isPresent()) {
-      request
-          .accessLog()
-          .logPaper(
-              request.caller(),
-              "Public referral " + reference,
-              false,
-              Ids.ofPartnership(request.partnership()));
+      log(request, "Public referral " + reference);
     }
     return view;
+  }
+
+  private static void log(RequestContext request, String paper) {
+    request
+        .accessLog()
+        .logPaper(request.caller(), paper, false, Ids.ofPartnership(request.partnership()));
   }
 
   private static Optional<PublicReferralReader> reader(RequestContext request) {
@@ -67,13 +89,32 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
 
   /** Turns the public form on or off. Referrals that are waiting can still be decided. */
   public Outcome<ReferralInbox> turn(TenantUser user, boolean on, CommandOptions options) {
+    return onInbox(
+        user,
+        new PublicReferralCommand.SwitchReferralForm(on),
+        options,
+        handler -> handler.turn(on));
+  }
+
+  /** Declines several referrals, and returns those that still wait. */
+  public Outcome<ReferralInbox> decline(
+      TenantUser user, PublicReferralCommand.DeclineReferrals command, CommandOptions options) {
+    return onInbox(
+        user, command, options, handler -> handler.decline(command.referrals(), command.reason()));
+  }
+
+  private Outcome<ReferralInbox> onInbox(
+      TenantUser user,
+      PublicReferralCommand command,
+      CommandOptions options,
+      Consumer<PublicReferralHandler> work) {
     return runner.onPartnership(
         user,
         TOPIC,
-        new PublicReferralCommand.SwitchReferralForm(on),
+        command,
         options,
         context -> {
-          handler(context).turn(on);
+          work.accept(handler(context));
           return new PublicReferralReader(context.reloaded().request())
               .inbox(ReferralInbox.Filter.WAITING, 1);
         },

@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.ReferrerEmailCheck;
 import org.candour.application.cases.ReviewEventMapper;
 import org.candour.application.common.command.ReferralCommand;
@@ -18,6 +20,8 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.common.store.referral.ReferralFile;
+import org.candour.application.common.store.reports.LetterheadRepository;
+import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
 import org.candour.domain.body.Actor;
@@ -40,7 +44,7 @@ import org.candour.proof.ByteString;
 /** Validates and stores a public referral within a transaction. */
 record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** Bounds what a flood from many addresses can store. */
-  private static final int MAX_WAITING = 200;
+  static final int MAX_WAITING = 200;
 
   /** How many referrals a day may lead to emails to one address, in all partnerships together. */
   private static final int EMAILED_PER_DAY = 5;
@@ -51,6 +55,32 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
 
   List<ReviewType> types() {
     return new PublicReferralRules(framework()).types(LondonTime.dayOf(now));
+  }
+
+  boolean isFull() {
+    return tx.repository(PublicReferralRepository.class)
+            .inState(partnership, PublicReferralRow.State.WAITING)
+            .size()
+        >= MAX_WAITING;
+  }
+
+  LetterheadRow letterhead() {
+    return tx.repository(LetterheadRepository.class)
+        .find(partnership)
+        .orElseGet(LetterheadRow::notSet);
+  }
+
+  /** Says whom to contact when the form cannot take a referral. */
+  String otherWay() {
+    LetterheadRow letterhead = letterhead();
+    String details =
+        Stream.of(letterhead.telephone(), letterhead.email())
+            .filter(detail -> !detail.isBlank())
+            .collect(Collectors.joining(" or "));
+    return "To refer now, contact "
+        + framework().name()
+        + (details.isEmpty() ? " using the details on its website" : " on " + details)
+        + ".";
   }
 
   /** Returns the referral, or rolls back with every reason against it. */
@@ -101,7 +131,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
   private PersonId businessUnitMember() {
     return Authority.at(now, data.history(), data.appointments()).businessUnitMembers().stream()
         .min(Comparator.comparing(PersonId::value))
-        .orElseThrow(ReferralIntake::unavailable);
+        .orElseThrow(this::unavailable);
   }
 
   /** Stores a referral, or returns the receipt of an identical one. */
@@ -113,7 +143,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
     if (earlier.isPresent()) {
       return new ReferralReceipt(earlier.get().reference(), earlier.get().received(), true, false);
     }
-    if (referrals.inState(partnership, PublicReferralRow.State.WAITING).size() >= MAX_WAITING) {
+    if (isFull()) {
       throw unavailable();
     }
     Optional<String> email =
@@ -154,10 +184,10 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
     return Ids.next(now).toUpperCase(Locale.ROOT).replaceFirst(".*(.{4})(.{4})", "R-$1-$2");
   }
 
-  private static RollbackException unavailable() {
+  private RollbackException unavailable() {
     return RollbackException.refused(
         Reason.integrity(
                 PublicReferralService.SENDING, "This form cannot take your referral at the moment.")
-            .withRemedy("Contact the partnership, or keep this page open and try again later."));
+            .withRemedy(otherWay() + " Or keep this page open and try again later."));
   }
 }

@@ -38,6 +38,17 @@ public record SentReferral(
     return referral.family().map(ReferralCommand.ReferredFamily::subjects).orElse(Map.of());
   }
 
+  /** Returns the referrer's name, organisation and email address, on one line. */
+  String sender() {
+    Map<String, Value> answers = referral.answers();
+    return String.join(
+        ", ",
+        Referrer.detail(answers, Referrer.NAME).orElse(""),
+        Referrer.detail(answers, Referrer.ORGANISATION)
+            .orElseGet(() -> Referrer.agencyName(framework.register(), referral.agency())),
+        Referrer.detail(answers, Referrer.EMAIL).orElse(""));
+  }
+
   /** Returns the facts, with those of every subject. */
   public Facts facts() {
     return new SubjectFields(framework)

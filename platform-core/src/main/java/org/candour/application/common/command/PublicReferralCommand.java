@@ -1,5 +1,6 @@
 package org.candour.application.common.command;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.domain.storage.Stored;
 
@@ -9,6 +10,15 @@ public sealed interface PublicReferralCommand extends Command {
   @Stored("SwitchReferralForm")
   @CommandLabel("Turn the public referral form on or off")
   record SwitchReferralForm(boolean on) implements PublicReferralCommand {}
+
+  /** Declines several waiting referrals for one reason: all of them, or none. */
+  @Stored("DeclineReferrals")
+  @CommandLabel("Decline several public referrals")
+  record DeclineReferrals(List<String> referrals, String reason) implements PublicReferralCommand {
+    public DeclineReferrals {
+      referrals = referrals.stream().distinct().sorted().toList();
+    }
+  }
 
   /** A command on one referral. */
   sealed interface OnReferral extends PublicReferralCommand {

@@ -41,6 +41,7 @@ final class ClosedPartnershipPolicy {
           ErasureCommand.EraseItems.class,
           RetentionCommand.EraseRecord.class,
           PublicReferralCommand.DeclineReferral.class,
+          PublicReferralCommand.DeclineReferrals.class,
           PublicReferralCommand.EraseReferral.class,
           PublicationCommand.WithdrawRelease.class,
           PolicyDraftCommand.ThrowAwayDrafts.class);

@@ -12,13 +12,17 @@ import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.people.PartnershipJournal;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.tenancy.PartnershipId;
@@ -74,7 +78,47 @@ record RestoreEntryWriter(
 
   /** Erases those of the given values that are present. Returns true if there were any. */
   boolean eraseAgain(String id, Set<String> values) {
-    return erase(id, values, Map.of("reason", new Value.Text(REPEATED_ERASURE_REASON)));
+    Map<String, Value> reason = Map.of("reason", new Value.Text(REPEATED_ERASURE_REASON));
+    return id.equals(TreeHeadRepository.PUBLIC_REFERRAL)
+        ? eraseReferrals(values, reason)
+        : erase(id, values, reason);
+  }
+
+  /**
+   * A referral may be waiting or on hold in the backup: it was declined or released before it was
+   * erased.
+   */
+  private boolean eraseReferrals(Set<String> references, Map<String, Value> reason) {
+    PublicReferralRepository referrals = tx.repository(PublicReferralRepository.class);
+    List<PublicReferralRow> present =
+        references.stream()
+            .flatMap(reference -> referrals.find(partnershipId, reference).stream())
+            .filter(row -> row.state() != PublicReferralRow.State.ERASED)
+            .toList();
+    if (present.isEmpty()) {
+      return false;
+    }
+    List<JournalEvent> events = new ArrayList<>();
+    for (PublicReferralRow row : present) {
+      if (row.decided().isEmpty()) {
+        referrals.decline(
+            partnershipId,
+            row.reference(),
+            new PublicReferralRow.Decided(Actor.SERVICE.person(), now, Optional.empty()),
+            "");
+      }
+      referrals.erase(partnershipId, row.reference());
+      events.add(
+          new PublicReferralEvent.PublicReferralHandled(
+              row.reference(), PublicReferralEvent.Handling.ERASED, reason));
+    }
+    entries()
+        .append(
+            JournalSubject.ofPartnership(partnershipId.value()),
+            Ids.ofPartnership(partnershipId),
+            partnership().journal(),
+            events);
+    return true;
   }
 
   /** Like {@link #eraseAgain}, with another reason, or with none. */

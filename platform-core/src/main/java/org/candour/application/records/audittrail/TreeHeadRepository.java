@@ -50,8 +50,12 @@ public interface TreeHeadRepository {
    */
   Map<String, List<Link>> links(PartnershipId partnership, List<String> subjects);
 
+  /** Takes the place of the subject for a public referral in the list of {@link #erased} values. */
+  String PUBLIC_REFERRAL = "public-referral";
+
   /**
-   * Lists the erased personal values, each as its subject and id separated by a space.
+   * Lists the erased personal values, each as its subject and id separated by a space. The
+   * partnership's own journal also gives its erased public referrals.
    *
    * @param subjects the journals to search; empty for all
    */

@@ -136,7 +136,11 @@ public final class Bundle {
     if (redactor.isPresent()) {
       return "Left out: redact by hand";
     }
-    Optional<OpenedFile> opened = attachments.open(reader.user(), attachment.where(), file.id());
+    Optional<OpenedFile> opened =
+        attachment
+            .where()
+            .map(where -> attachments.open(reader.user(), where, file.id()))
+            .orElseGet(() -> attachments.openChecked(reader.user(), file));
     if (opened.isEmpty()) {
       return "Not included: it is no longer available";
     }

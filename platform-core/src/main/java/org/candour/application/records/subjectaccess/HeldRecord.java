@@ -2,6 +2,7 @@ package org.candour.application.records.subjectaccess;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.pdf.Passage;
@@ -38,8 +39,12 @@ record HeldRecord(
     this(id, title, subject, sections, files, knownNames, omissions, List.of());
   }
 
-  /** A file, with the case or meeting from which it is opened. */
-  record Attachment(AttachmentTarget where, FileView file) {}
+  /** A file, with the case or meeting from which it is opened. A public referral's has neither. */
+  record Attachment(Optional<AttachmentTarget> where, FileView file) {
+    Attachment(AttachmentTarget where, FileView file) {
+      this(Optional.of(where), file);
+    }
+  }
 
   /** Only the passages, and the files by name, that match. */
   HeldRecord extracts(PersonQuery query) {

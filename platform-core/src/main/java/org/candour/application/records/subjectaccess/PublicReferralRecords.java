@@ -41,7 +41,7 @@ final class PublicReferralRecords {
     if (!view.reason().isEmpty()) {
       sections.add(section("Declined", List.of(new FormattedAnswer("Reason", view.reason()))));
     }
-    List<String> omissions = new ArrayList<>();
+
     if (!sent.files().isEmpty()) {
       sections.add(
           section(
@@ -49,10 +49,6 @@ final class PublicReferralRecords {
               sent.files().stream()
                   .map(file -> new FormattedAnswer("File name", file.name()))
                   .toList()));
-      omissions.add(
-          "The files of public referral "
-              + row.reference()
-              + " are not included. Download them from the referral and check them.");
     }
     CaseSubject subject = CaseSubject.of(sent.facts());
     List<String> names = new ArrayList<>(subject.names());
@@ -64,9 +60,11 @@ final class PublicReferralRecords {
         "Public referral " + row.reference(),
         subject,
         sections,
-        List.of(),
+        sent.files().stream()
+            .map(file -> new HeldRecord.Attachment(Optional.empty(), file))
+            .toList(),
         names,
-        omissions);
+        List.of());
   }
 
   private static RecordSection section(String title, List<FormattedAnswer> answers) {

@@ -43,7 +43,6 @@ public final class NotSearched {
           ATTACHMENTS,
           DRAFT_RETURNS,
           "Private drafts of forms that have not been sent",
-          "The text of files sent with a public referral that is waiting or was declined",
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
           OTHER_BUSINESS,

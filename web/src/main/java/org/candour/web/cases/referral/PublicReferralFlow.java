@@ -78,7 +78,9 @@ record PublicReferralFlow(
     FieldError error =
         FieldError.input(
             PublicReferralService.SENDING,
-            "Too many referrals have been sent from your network. Keep this page open and try again in "
+            "Too many referrals have been sent from your network. "
+                + pages.open().otherWay()
+                + " Or keep this page open and try again in "
                 + Plural.count(wait.toMinutes() + 1, "minute"));
     return Response.fromResponse(flow().reject(data(), List.of(error)))
         .status(Response.Status.TOO_MANY_REQUESTS)

@@ -2,12 +2,16 @@ package org.candour.web.cases.referral;
 
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.candour.application.cases.files.FileSize;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.cases.referral.OpenReferralForm;
 import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.domain.body.Agency;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.cases.PublicReferralRules;
 import org.candour.web.common.OptionCard;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -18,7 +22,7 @@ import org.candour.web.common.form.FormPage;
 /** Builds the pages of a public referral form that is on. */
 public record PublicReferralPages(String partnership, OpenReferralForm open) {
   /** View model of the advice and the choice of review. */
-  public record Start(List<OptionCard> types, String signIn, String telephone) {}
+  public record Start(List<OptionCard> types, String signIn, String telephone, String warning) {}
 
   /** View model of the check page, which also takes the files. */
   public record Check(ReferralCheckPage answers, String email, String fileHint, String telephone) {}
@@ -30,13 +34,29 @@ public record PublicReferralPages(String partnership, OpenReferralForm open) {
   Response start() {
     List<OptionCard> types =
         open.types().stream()
-            .map(
-                type -> new OptionCard(type.name(), type.rule().text(), url() + Urls.of(type.id())))
+            .map(type -> new OptionCard(type.name(), describe(type), url() + Urls.of(type.id())))
             .toList();
     return PageResponses.show(
         "cases/referral/public-start.vm",
         Page.plain("Refer a case for review"),
-        new Start(types, "/sign-in?to=" + Urls.of("p", partnership, "refer"), open.telephone()));
+        new Start(
+            types,
+            "/sign-in?to=" + Urls.of("p", partnership, "refer"),
+            open.telephone(),
+            open.full()
+                ? "This form cannot take referrals at the moment. " + open.otherWay()
+                : ""));
+  }
+
+  private String describe(ReviewType type) {
+    if (type.referral().by().isEmpty()) {
+      return type.rule().text();
+    }
+    return type.rule().text()
+        + " Who can refer: "
+        + new PublicReferralRules(open.framework())
+            .agencies(type).stream().map(Agency::name).collect(Collectors.joining(", "))
+        + ".";
   }
 
   FormPage questions(ReferralForm form, List<FieldError> errors) {

@@ -13,6 +13,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInboxService;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
@@ -22,15 +24,23 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the referrals sent through the public form, and turns the form on or off. */
+/**
+ * Lists the referrals sent through the public form, declines several at once, and turns the form on
+ * or off.
+ */
 @Path("p/{partnership}/referrals")
 @Controller
 @RequestScoped
 public class ReferralInboxController extends AbstractController {
   private static final Control<String> TURN =
       Control.choice("turn", List.of("on", "off"), "Select on or off");
+  private static final Control<List<String>> SELECTED =
+      Control.checkboxes("referrals").required("Select the referrals to decline");
+  private static final Control<String> REASON =
+      Control.narrative("reason", "The reason").required("Enter the reason");
 
   @Inject ReferralInboxService inbox;
 
@@ -38,15 +48,41 @@ public class ReferralInboxController extends AbstractController {
   public Response list(
       @QueryParam("show") @DefaultValue("") String show,
       @QueryParam("page") @DefaultValue("") String page,
+      @QueryParam("select") @DefaultValue("") String select,
       @QueryParam("done") @Nullable String done) {
-    int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
-    return flow(ReferralInbox.Filter.of(show).orElse(ReferralInbox.Filter.WAITING), number, done)
-        .show();
+    ReferralInbox listed =
+        load(ReferralInbox.Filter.of(show).orElse(ReferralInbox.Filter.WAITING), page);
+    List<String> selected =
+        select.equals("all")
+            ? listed.items().rows().stream().map(item -> item.row().reference()).toList()
+            : List.of();
+    return flow(listed, done).show(FormData.empty().with(SELECTED.name(), selected));
   }
 
   @POST
-  public Response turn(FormData data) {
-    return flow(ReferralInbox.Filter.WAITING, 1, null)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response submit(@QueryParam("page") @DefaultValue("") String page, FormData data) {
+    FormFlow flow = flow(load(ReferralInbox.Filter.WAITING, page), null);
+    return data.is("do", "decline") ? decline(flow, data) : turn(flow, data);
+  }
+
+  private Response decline(FormFlow flow, FormData data) {
+    return flow.controls(SELECTED, REASON)
+        .submit(
+            data,
+            options ->
+                inbox.decline(
+                    user(),
+                    new PublicReferralCommand.DeclineReferrals(
+                        SELECTED.get(data), REASON.get(data)),
+                    options),
+            left ->
+                PageResponses.redirectTo(
+                    ReferralUrls.inbox(left.caller()), FlashMessage.REFERRALS_DECLINED));
+  }
+
+  private Response turn(FormFlow flow, FormData data) {
+    return flow.controls(TURN)
         .submit(
             data,
             options -> inbox.turn(user(), TURN.get(data).equals("on"), options),
@@ -56,13 +92,20 @@ public class ReferralInboxController extends AbstractController {
                     changed.on() ? FlashMessage.REFERRAL_FORM_ON : FlashMessage.REFERRAL_FORM_OFF));
   }
 
-  private FormFlow flow(ReferralInbox.Filter filter, int page, @Nullable String done) {
-    ReferralInbox listed = inbox.list(user(), filter, page).orElseThrow(NotFoundException::new);
+  private ReferralInbox load(ReferralInbox.Filter filter, String page) {
+    int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
+    return inbox.list(user(), filter, number).orElseThrow(NotFoundException::new);
+  }
+
+  private FormFlow flow(ReferralInbox listed, @Nullable String done) {
     Page layout =
         Page.of(listed.caller(), MenuSection.SETTINGS, ReferralInboxPage.TITLE)
             .withBanner(FlashMessage.textFor(done));
     return FormFlow.of(
-            form -> new FormPage("cases/referral/inbox.vm", layout, ReferralInboxPage.of(listed)))
-        .controls(TURN);
+        form ->
+            new FormPage(
+                "cases/referral/inbox.vm",
+                layout,
+                ReferralInboxPage.of(listed, inbox.senders(listed))));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web.cases.referral;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.common.request.Caller;
@@ -14,6 +15,10 @@ public record ReferralInboxPage(
     String action,
     boolean on,
     boolean canSwitch,
+    boolean canDecline,
+    boolean full,
+    String here,
+    Map<String, String> senders,
     String formHref,
     List<Link> tabs,
     List<Row> rows,
@@ -49,7 +54,11 @@ public record ReferralInboxPage(
     }
   }
 
-  static ReferralInboxPage of(ReferralInbox inbox) {
+  public String sender(Row row) {
+    return senders.getOrDefault(row.reference(), "");
+  }
+
+  static ReferralInboxPage of(ReferralInbox inbox, Map<String, String> senders) {
     Caller caller = inbox.caller();
     String url = ReferralUrls.inbox(caller);
     // The other lists are reached from the retention page.
@@ -69,6 +78,10 @@ public record ReferralInboxPage(
         url,
         inbox.on(),
         caller.canChangeCases(),
+        inbox.canDecline(),
+        inbox.isFull(),
+        url + "?page=" + inbox.items().number(),
+        senders,
         ReferralUrls.publicForm(caller.user().partnership().value()),
         tabs,
         inbox.items().rows().stream().map(item -> Row.of(item, caller)).toList(),

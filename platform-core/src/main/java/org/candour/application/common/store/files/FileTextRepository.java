@@ -7,8 +7,15 @@ import org.candour.proof.ByteString;
 
 /** Stores the text that was extracted from attachments, encrypted with each file's key. */
 public interface FileTextRepository {
-  /** A file with the entry that attached it. */
-  record Attached(String file, String subject, long sequence) {}
+  /**
+   * A file with the entry that attached it, or with the reference of its public referral and no
+   * sequence.
+   */
+  record Attached(String file, String subject, long sequence) {
+    public boolean isOfReferral() {
+      return sequence == 0;
+    }
+  }
 
   /** One encrypted text with the wrapped key of its file. */
   record EncryptedText(String file, String subject, ByteString key, ByteString text) {}

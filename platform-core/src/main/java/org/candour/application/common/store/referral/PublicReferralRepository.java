@@ -41,6 +41,7 @@ public interface PublicReferralRepository {
   /** Records that a case now has the referral's answers and files, and drops them here. */
   void accept(PartnershipId partnership, String reference, PublicReferralRow.Decided decided);
 
+  /** Also drops the fingerprint, so that the same referral can be made again. */
   void decline(
       PartnershipId partnership,
       String reference,
