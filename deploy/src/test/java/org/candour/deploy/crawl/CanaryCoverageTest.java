@@ -86,7 +86,7 @@ class CanaryCoverageTest {
       Map.<Canary, String>ofEntries(
           Map.entry(Canary.SUBJECT_NAME, "FactsRecorded"),
           Map.entry(Canary.NARRATIVE, "Refer ReviewOpened"),
-          Map.entry(Canary.DECLINE_REASON, "DeclineReferral"),
+          Map.entry(Canary.DECLINE_REASON, "DeclineReferral DeclineReferrals"),
           Map.entry(
               Canary.REFERRAL_ERASURE_REASON, "EraseReferral HoldReferral PublicReferralHandled"),
           Map.entry(Canary.RELATIVE_NAME, "AddRelative RelativeAdded"),
