@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Month;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
     Optional<CellDate> date = Optional.empty();
     try {
       if (text.length() <= MAX_LENGTH) {
-        date = range(text).or(() -> uncertain(text, typed)).or(() -> single(text));
+        date = read(text, typed);
       }
     } catch (AmbiguousYearException ambiguous) {
       throw new InvalidDateException(
@@ -94,13 +95,31 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
               + ". Write the year with 4 numbers.");
     } catch (DateTimeException | IllegalArgumentException impossible) {
       throw new InvalidDateException(
-          ImportRow.quote(typed)
-              + " is not a real date. Put the "
-              + (monthFirst ? "month before the day." : "day before the month."));
+          ImportRow.quote(typed) + " is not a real date." + advice(text, impossible));
     }
     return date.orElseThrow(
         () ->
             new InvalidDateException(ImportRow.quote(typed) + " cannot be read as a date." + HINT));
+  }
+
+  private Optional<CellDate> read(String text, String typed) {
+    return range(text).or(() -> uncertain(text, typed)).or(() -> single(text));
+  }
+
+  /** Blames the order of the day and month only if the other order gives a date. */
+  private String advice(String text, RuntimeException fault) {
+    if (new CellDateParser(today, !monthFirst).canRead(text)) {
+      return monthFirst ? " Put the month before the day." : " Put the day before the month.";
+    }
+    return fault instanceof NoSuchDayException ? " " + fault.getMessage() : HINT;
+  }
+
+  private boolean canRead(String text) {
+    try {
+      return read(text, text).isPresent();
+    } catch (DateTimeException | IllegalArgumentException notADate) {
+      return false;
+    }
   }
 
   /** How the numbers in a date such as 5/3/24 can be ordered. */
@@ -256,7 +275,12 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
   }
 
   private Optional<CellDate> day(String day, String month, String year, @Nullable String rest) {
-    LocalDate date = LocalDate.of(year(year), monthOf(month), Integer.parseInt(day));
+    YearMonth within = YearMonth.of(year(year), monthOf(month));
+    int number = Integer.parseInt(day);
+    if (number > within.lengthOfMonth()) {
+      throw new NoSuchDayException(within);
+    }
+    LocalDate date = within.atDay(number);
     CellDate plain = at(date.atStartOfDay(), false);
     if (rest == null || rest.matches("(00:00:00(\\.0+)?z?|12:00:00 am)")) {
       return Optional.of(plain); // systems export a date without a time as midnight
@@ -323,6 +347,18 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
 
     AmbiguousYearException(String years) {
       super(years);
+    }
+  }
+
+  private static final class NoSuchDayException extends DateTimeException {
+    private static final long serialVersionUID = 1;
+
+    NoSuchDayException(YearMonth month) {
+      super(
+          new Value.Partly(month.getYear(), Optional.of(month.getMonthValue())).displayText()
+              + " has "
+              + month.lengthOfMonth()
+              + " days.");
     }
   }
 }

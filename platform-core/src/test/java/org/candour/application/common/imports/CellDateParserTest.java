@@ -69,7 +69,9 @@ class CellDateParserTest {
 
   @ParameterizedTest
   @CsvSource({
-    "31/02/2026, not a real date",
+    "31/11/2026, not a real date. November 2026 has 30 days.",
+    "29 Feb 2026, February 2026 has 28 days.",
+    "13/13/2026, not a real date. Enter a date such as",
     "05/13/2026, Put the day before the month",
     "1/2/27, 2027 or 1927",
     "1/1/0001, not a real date",
