@@ -181,7 +181,8 @@ class ImportFlowTest {
             "name=\"sheet-2\" type=\"checkbox\" value=\"yes\">",
             "Import “A &amp; B” (1 row)</label>",
             "Status: “&lt;ok&gt;” in “A &amp; B” (1 row)</label>",
-            "<option value=\"done\" selected>");
+            "<option value=\"done\" selected>")
+        .doesNotContain("Options");
   }
 
   private static ImportPreview.SheetMatch sheet(int number, String name, boolean included) {
