@@ -115,7 +115,7 @@ public class ReturnUploadController extends AbstractUploadController {
     return view.isOnBehalf() ? FlashMessage.RETURN_UPLOADED : FlashMessage.RETURN_SENT;
   }
 
-  /** Goes back to the first page, with the reason, if the file is no longer held. */
+  /** Goes back to the first page, with the reason and the input, if the file is no longer held. */
   private Response withUpload(
       ReturnView view, String token, FormData data, Function<UploadCheckForm, Response> next) {
     return fileFlow(view)
@@ -132,13 +132,13 @@ public class ReturnUploadController extends AbstractUploadController {
                         tab.sendsEmail(view.inCase().caller()))));
   }
 
-  private static FormFlow fileFlow(ReturnView view) {
+  static FormFlow fileFlow(ReturnView view) {
     return FormFlow.of(
             form ->
                 new FormPage(
                     "returns/upload.vm",
                     CaseHeader.subpage(view.inCase(), "Upload a return"),
-                    UploadPage.of(view)))
+                    UploadPage.of(view, UnsavedAnswer.in(view, form.data()))))
         .refusals(
             reasons ->
                 reasons.stream()

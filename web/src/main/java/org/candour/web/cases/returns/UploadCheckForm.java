@@ -41,10 +41,10 @@ import org.candour.web.common.form.FormPrefill;
 record UploadCheckForm(ReturnUpload upload, Respondents respondents, boolean sendsEmail) {
   static final String EVENT = "event-";
   static final String ADD = "add";
-  private static final Control<String> SENDER =
+  static final Control<String> SENDER =
       Control.text("sender", "The name", FieldKind.LONGEST_TEXT)
           .required("Enter who sent the return");
-  private static final Control<LocalDate> RECEIVED =
+  static final Control<LocalDate> RECEIVED =
       Control.date("received", "The date received").required("Enter the date received");
 
   FormFlow flow() {

@@ -15,6 +15,7 @@ import org.candour.web.common.Urls;
  *
  * @param head the case's banner, for the business unit; none for the agency's own people
  * @param received what to do instead; empty while the return is awaited
+ * @param unsaved what was entered on a check page that could not be saved
  */
 public record UploadPage(
     List<CaseHeader> head,
@@ -23,9 +24,14 @@ public record UploadPage(
     String action,
     String wordFormUrl,
     String back,
-    String received) {
+    String received,
+    List<UnsavedAnswer> unsaved) {
 
   static UploadPage of(ReturnView view) {
+    return of(view, List.of());
+  }
+
+  static UploadPage of(ReturnView view, List<UnsavedAnswer> unsaved) {
     CaseView inCase = view.inCase();
     AgencyReturn of = view.agencyReturn();
     return new UploadPage(
@@ -35,7 +41,8 @@ public record UploadPage(
         ReturnUrls.upload(inCase, of),
         ReturnUrls.wordForm(inCase, of),
         view.isOnBehalf() ? ReturnUrls.of(inCase, of) : ReturnUrls.form(inCase, of),
-        UploadedReturn.checkAwaited(of).flatMap(Reason::remedy).orElse(""));
+        UploadedReturn.checkAwaited(of).flatMap(Reason::remedy).orElse(""),
+        unsaved);
   }
 
   public boolean isOnBehalf() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ import org.candour.engine.assessment.UploadedReturn;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -156,6 +158,35 @@ class UploadPagesTest {
     assertThat(check.command(data.with("event-1-2-day", "30/11/2025")).answers().get("key-events"))
         .asString()
         .contains("2025-11-30");
+  }
+
+  @Test
+  void lists_what_was_entered_once_the_file_has_gone() {
+    CaseView view = CasePageFixture.withStep("kent", "agency-summaries").view();
+    FormFlow flow =
+        ReturnUploadController.fileFlow(
+            request(
+                view, view.assessment().reviews().get(0).step("agency-summaries").orElseThrow()));
+    FormData data =
+        FormData.empty()
+            .with("sender", "Priya Nair")
+            .with("received", LocalDate.of(2026, 3, 9))
+            .with("answer-involvement", "Two <visits>.")
+            .with("event-1-2-day", "30/11/2025")
+            .with("restricted", "involvement");
+
+    assertThat(TestPageRenderer.html(flow.show(data)))
+        .contains(
+            "Priya Nair",
+            "9/3/2026",
+            "Two &lt;visits&gt;.",
+            "Chronology, row 2",
+            "30/11/2025",
+            "You also restricted",
+            "Upload the file again");
+    assertThat(TestPageRenderer.html(flow.show()))
+        .contains("Select the file")
+        .doesNotContain("What you entered");
   }
 
   @Test
