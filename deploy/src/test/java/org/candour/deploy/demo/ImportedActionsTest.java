@@ -32,6 +32,7 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.deploy.PreviousRelease;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
@@ -186,6 +187,21 @@ class ImportedActionsTest {
                 new ReviewCommand.SetAside(Optional.empty(), "Wrong review."),
                 NOW));
     assertThat(summaries().reviews()).extracting(ReviewSummary::subject).contains(review);
+  }
+
+  @Test
+  void stays_history_while_the_previous_release_would_count_it_twice() throws Exception {
+    PreviousRelease old = new PreviousRelease(demo.installation.store());
+    String review = pastReview("OLD 9");
+    String reference = refer("Corwin Hatherley").reference();
+    String row = "OLD 9,,Paint the fence.,mkcc,1/3/2027,Open";
+
+    old.assertBlocks(() -> plan(row, TRACK, ""));
+    old.assertBlocks(() -> continueAs(review, reference));
+
+    done(continueAs(review, reference));
+    done(plan(row, TRACK, ""));
+    assertThat(actions("Paint the fence.")).hasSize(1);
   }
 
   @Test

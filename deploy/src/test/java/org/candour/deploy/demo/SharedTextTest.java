@@ -34,9 +34,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.journal.Redactor;
-import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.history.HistoryRepository;
@@ -46,6 +44,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.StoredData;
+import org.candour.deploy.PreviousRelease;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
@@ -114,13 +113,7 @@ class SharedTextTest {
   }
 
   private static void previousReleaseWasProbed(Duration ago) {
-    fixture
-        .installation
-        .store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(LeaseRepository.class)
-                    .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", ago.negated()));
+    new PreviousRelease(fixture.installation.store()).wasProbed(ago);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.admin.ProvisioningRepository;
@@ -254,6 +255,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     Set<PersonId> writers = queries.writers(draft);
     String hash = ByteString.utf8(text).sha256().hex();
     write(new PolicyEvent.PolicySent(version, from, hash, writers));
+    RollingUpgrade.requireReadable(queries.texts().framework(ByteString.utf8(text)), context.tx());
     notifyPeople(
         new PolicyApprovers(queries.request()).eligible(writers), News.APPROVE, version, hash);
     return version;
@@ -299,7 +301,8 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     if (!text.sha256().hex().equals(approveVersion.text())) {
       throw new IllegalStateException("The submitted policy text differs from the stored text");
     }
-    queries.texts().framework(text); // check that it still parses, in case the service was upgraded
+    // This also checks that it still parses, in case the service was upgraded.
+    RollingUpgrade.requireReadable(queries.texts().framework(text), context.tx());
     queries
         .request()
         .tx()

@@ -6,12 +6,18 @@ import java.util.Set;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
+import org.candour.domain.body.ChairAlone;
+import org.candour.domain.body.ChairRule;
+import org.candour.domain.body.ChairWithVice;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -23,8 +29,9 @@ import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Reason;
 
 /**
- * Keeps entries that the previous release cannot read out of the journals while one of its nodes is
- * serving. A node shows that it is serving by taking its release's lease at every readiness probe.
+ * Refuses entries and policies that the previous release cannot read, or would miscount, while one
+ * of its nodes is serving. A node shows that it is serving by taking its release's lease at every
+ * readiness probe.
  */
 public final class RollingUpgrade {
   public static final String READINESS_LEASE = "ready-2";
@@ -56,7 +63,35 @@ public final class RollingUpgrade {
   private RollingUpgrade() {}
 
   static void requireReadable(JournalEntry entry, Store.Tx tx) {
-    if ((isNew(entry.event()) || entry.verdict().has(EntryFlag.Kind.OUTSIDE)) && isUnderWay(tx)) {
+    if (isNew(entry.event())
+        || entry.verdict().has(EntryFlag.Kind.OUTSIDE)
+        || continuesHistory(entry.event())) {
+      requireFinished(tx);
+    }
+  }
+
+  /** Refuses a policy in which a member chairs, while a node that cannot parse it is serving. */
+  public static void requireReadable(Framework policy, Store.Tx tx) {
+    if (policy.bodies().values().stream().anyMatch(each -> namesMember(each.body().chair()))) {
+      requireFinished(tx);
+    }
+  }
+
+  private static boolean namesMember(ChairRule rule) {
+    return rule.member().isPresent()
+        || (rule instanceof ChairAlone alone && namesMember(alone.chair()))
+        || (rule instanceof ChairWithVice both && namesMember(both.vice()));
+  }
+
+  /** The previous release would count both the imported row and the case or action it became. */
+  private static boolean continuesHistory(JournalEvent event) {
+    return (event instanceof HistoryEvent.HistoryImported imported && imported.rows() == 0)
+        || (event instanceof ActionPlanEvent.ActionAgreed agreed
+            && agreed.answers().containsKey(ActionPlanEvent.ActionAgreed.IMPORTED));
+  }
+
+  private static void requireFinished(Store.Tx tx) {
+    if (isUnderWay(tx)) {
       Reason reason =
           Reason.integrity(
                   "upgrade", "This cannot be recorded while the service is being upgraded.")

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,9 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReturnUploadCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.application.meetings.packs.PackService;
@@ -355,5 +358,37 @@ class ReturnUploadTest {
   private static ReturnCommand approval(ReturnView view) {
     return new ReturnCommand.SendReturn(
         "review-1", "returns", "council", view.chosen(), view.answers(), view.seen());
+  }
+
+  @Test
+  void can_still_be_checked_after_someone_else_has_saved_first(TestStore db) throws IOException {
+    Asked asked = Asked.on(db, false);
+    ReturnUpload second = asked.uploadForm("manager");
+    done(asked.save(asked.uploadLetter("clerk")));
+
+    ReturnUpload reopened =
+        done(asked.uploads().reopen(asked.view("manager"), second.file().token()));
+    assertThat(reopened.reading().values()).isNotEmpty().isEqualTo(second.reading().values());
+    assertThat(asked.save(reopened).toString()).contains("already been received");
+  }
+
+  @Test
+  void waits_for_a_rolling_upgrade_to_finish(TestStore db) throws Exception {
+    Asked asked = Asked.on(db, false);
+    ReturnUpload upload = asked.uploadLetter("manager");
+    previousReleaseWasProbed(db, Duration.ZERO);
+    try {
+      assertThat(asked.save(upload).toString()).contains("being upgraded");
+    } finally {
+      previousReleaseWasProbed(db, Duration.ofMinutes(2));
+    }
+    done(asked.save(upload));
+  }
+
+  private static void previousReleaseWasProbed(TestStore db, Duration ago) {
+    db.run(
+        tx ->
+            tx.repository(LeaseRepository.class)
+                .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", ago.negated()));
   }
 }

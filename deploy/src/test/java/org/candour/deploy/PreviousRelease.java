@@ -1,0 +1,33 @@
+package org.candour.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.Store;
+
+/** Test fixture: a node of the previous release, as its readiness probes show it. */
+public record PreviousRelease(Store store) {
+  /** Checks that a command is refused while the node serves, then stops the node. */
+  public void assertBlocks(Callable<Outcome<?>> command) throws Exception {
+    wasProbed(Duration.ZERO);
+    try {
+      assertThat(command.call())
+          .isInstanceOf(Outcome.Refused.class)
+          .asString()
+          .contains("being upgraded");
+    } finally {
+      wasProbed(Duration.ofMinutes(2));
+    }
+  }
+
+  public void wasProbed(Duration ago) {
+    store.inTransactionWithRetry(
+        tx ->
+            tx.repository(LeaseRepository.class)
+                .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", ago.negated()));
+  }
+}
