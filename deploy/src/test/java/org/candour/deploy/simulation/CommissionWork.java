@@ -57,6 +57,16 @@ record CommissionWork(Visit visit) {
     return "appointed";
   }
 
+  /** Gives access to a reviewer who was appointed before the review was added. */
+  String invite() {
+    PersonId person = visit.world().cast().addOutsider();
+    execute(
+        EntryBasis.ACT,
+        new CommissionCommand.InviteReviewer(
+            visit.task().review(), "Ottoline Brask", Cast.address(person), false));
+    return "invited";
+  }
+
   private List<Candidate> candidates() {
     return Commission.in(visit.reloaded().view().history(), visit.task().review()).candidates();
   }

@@ -39,10 +39,12 @@ final class Plot {
 
   /** Returns a step's outcomes in order of preference, or one blank if it has none. */
   List<String> outcomes(ReviewType type, Step step, List<Offer.Choice> choices) {
-    if (choices.isEmpty()) {
-      return List.of("");
-    }
-    List<String> ids = choices.stream().map(Offer.Choice::id).toList();
+    return choices.isEmpty()
+        ? List.of("")
+        : preferred(type, step, choices.stream().map(Offer.Choice::id).toList());
+  }
+
+  List<String> preferred(ReviewType type, Step step, List<String> ids) {
     boolean back = ids.stream().anyMatch(id -> goesBack(step, id)) && setback();
     Comparator<String> order = Comparator.comparing(id -> goesBack(step, id) != back);
     List<String> outcomes =

@@ -14,6 +14,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.PastStep;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
@@ -63,6 +64,20 @@ final class Simulation {
   /** Returns the acts so far, one to a line. */
   List<String> log() {
     return List.copyOf(log);
+  }
+
+  /** Adds a review that has already got so far, as a share of its steps. */
+  void bringIn(ReviewType type, double share) {
+    Plot plot = new Plot(world.dice(), Plot.Depth.DEEP);
+    EarlierWork earlier = EarlierWork.of(world, plot, type);
+    List<PastStep> all = earlier.steps();
+    List<PastStep> done = all.subList(0, (int) (all.size() * share));
+    // Their subjects share a name, so two from one day would be refused as duplicates.
+    String reference = earlier.add(done);
+    world.clock().advance(Duration.ofDays(1));
+    LiveCase added = new LiveCase(reference, plot);
+    live.add(added);
+    note(added, "Added as " + type.id() + " after " + done.stream().map(PastStep::step).toList());
   }
 
   void refer(ReviewType type, Plot.Depth depth) {

@@ -3,6 +3,7 @@ package org.candour.deploy.simulation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -29,6 +30,23 @@ class SimulationTest {
 
   @TestFactory
   Stream<DynamicTest> in_each_policy() {
+    return inEachPolicy(
+        (policy, seed) ->
+            play(policy, seed, "", (simulation, types) -> refer(simulation, types, policy, seed)));
+  }
+
+  @TestFactory
+  @Tag("long")
+  Stream<DynamicTest> that_was_added_while_under_way() {
+    return inEachPolicy(
+        (policy, seed) -> play(policy, seed, "-under-way", SimulationTest::bringIn));
+  }
+
+  private interface Run {
+    void play(Policy policy, long seed) throws Exception;
+  }
+
+  private static Stream<DynamicTest> inEachPolicy(Run run) {
     return LongStream.range(SEED, SEED + SEEDS)
         .boxed()
         .flatMap(
@@ -40,17 +58,26 @@ class SimulationTest {
                     .map(
                         policy ->
                             DynamicTest.dynamicTest(
-                                policy.id() + ", seed " + seed, () -> play(policy, seed))));
+                                policy.id() + ", seed " + seed, () -> run.play(policy, seed))));
   }
 
-  private static void play(Policy policy, long seed) throws Exception {
+  private static void bringIn(Simulation simulation, List<ReviewType> types) {
+    for (ReviewType type : types) {
+      simulation.bringIn(type, 0.25);
+      simulation.bringIn(type, 0.65);
+    }
+  }
+
+  private static void play(
+      Policy policy, long seed, String logSuffix, BiConsumer<Simulation, List<ReviewType>> start)
+      throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, policy, seed);
       Simulation simulation = new Simulation(world, new TaskChecks(world));
-      refer(simulation, world.reviewTypes(), policy, seed);
+      start.accept(simulation, world.reviewTypes());
       simulation.finish();
       Files.write(
-          Files.createDirectories(LOGS).resolve(policy.id() + "-" + seed + ".txt"),
+          Files.createDirectories(LOGS).resolve(policy.id() + "-" + seed + logSuffix + ".txt"),
           simulation.log());
       if (!simulation.faults().isEmpty()) {
         AssertionError failure =

@@ -51,7 +51,8 @@ record StepWork(Visit visit) {
     }
     if (duty.appoints().isPresent()
         && Commission.in(visit.view().history(), visit.task().review()).current().isEmpty()) {
-      return Optional.of(new CommissionWork(visit).appoint(duty));
+      CommissionWork work = new CommissionWork(visit);
+      return Optional.of(visit.status().doneOutside() ? work.invite() : work.appoint(duty));
     }
     return duty.meetingTask()
         .flatMap(

@@ -8,6 +8,7 @@ import org.candour.api.work.worklist.CaseTasksResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.work.home.HomeView;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.tasks.Task;
@@ -20,7 +21,8 @@ record TaskChecks(World world) implements Observer {
   public void changed(CaseState state) {
     for (Task task : state.current()) {
       if (state.owners(task, world.cast().everyone()).findAny().isEmpty()
-          && !awaitsNewContact(state, task)) {
+          && !awaitsNewContact(state, task)
+          && !awaitsInvitation(state, task)) {
         throw new AssertionError(state.reference() + ": nobody can do " + task);
       }
     }
@@ -52,6 +54,20 @@ record TaskChecks(World world) implements Observer {
                     other.kind() == Task.Kind.CHASE
                         && other.isTarget()
                         && other.step().equals(task.step()));
+  }
+
+  /** A reviewer who was appointed outside cannot act until the business unit invites them. */
+  private static boolean awaitsInvitation(CaseState state, Task task) {
+    return state.current().stream()
+        .filter(other -> other.review().equals(task.review()))
+        .flatMap(other -> state.step(other).stream())
+        .anyMatch(
+            status ->
+                status.doneOutside()
+                    && status.step() instanceof Step.Obligation duty
+                    && duty.appoints()
+                        .filter(post -> task.owner().code().equals("post:" + post))
+                        .isPresent());
   }
 
   private static boolean outlivesReview(CaseState state, Task task) {

@@ -46,6 +46,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
               .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
               .flatMap(task -> leavers.reassign(task).stream())
               .toList();
+      stepTasks.invitation(steps).ifPresent(task -> byCode.put(task.code(), task));
       new TaskQueue(review, progress, unitPosts(review))
           .arrange(steps)
           .forEach(task -> byCode.putIfAbsent(task.code(), task));

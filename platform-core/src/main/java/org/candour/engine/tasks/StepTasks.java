@@ -19,6 +19,7 @@ import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
@@ -61,6 +62,28 @@ record StepTasks(
         .filter(status -> meetings.appointment(status, this::vacancies).isEmpty())
         .flatMap(status -> meetings.pack(status).stream())
         .toList();
+  }
+
+  /** Returns the task of inviting a reviewer who has one of these tasks, but no access yet. */
+  Optional<Task> invitation(List<Task> tasks) {
+    if (UninvitedReviewer.of(review, caseFile.journal()).isEmpty()) {
+      return Optional.empty();
+    }
+    Step.Obligation appointment = review.type().appointingStep().orElseThrow();
+    boolean hasWork =
+        tasks.stream()
+            .flatMap(task -> review.step(task.step()).stream())
+            .anyMatch(
+                status ->
+                    status.step().owner() instanceof Owner.HolderOf holder
+                        && appointment.appoints().equals(Optional.of(holder.post())));
+    return review
+        .step(appointment.id())
+        .filter(status -> hasWork)
+        .map(
+            status ->
+                new TaskFactory(review, status)
+                    .task(Task.Kind.DO, TaskOwner.BUSINESS_UNIT, "Invite the reviewer", List.of()));
   }
 
   private OwnerVacancyCheck vacancies() {

@@ -149,7 +149,9 @@ class UnderWayPathwaysTest {
                 answers(step.questions())));
         added = add(done, List.of());
         if (step.step().recurrence().isEmpty()) {
-          assertThat(added.tasks()).noneMatch(task -> task.step().equals(step.step().id()));
+          assertThat(added.tasks())
+              .filteredOn(task -> !task.name().equals("Invite the reviewer"))
+              .noneMatch(task -> task.step().equals(step.step().id()));
         }
       }
       assertFinished(added);

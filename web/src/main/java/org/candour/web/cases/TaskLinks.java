@@ -41,11 +41,20 @@ public record TaskLinks(CaseView view) {
           meetingUrl(task.review(), status(task)).orElseGet(() -> form(task, "plan-meeting"));
       case REQUEST_RETURNS ->
           requestUrl(task.review(), status(task)).orElseGet(() -> form(task, "do"));
-      case DO, APPROVE ->
-          status(task).step().items().isFor(StepItems.ForEach.PROMISE)
-              ? base + "/contacts"
-              : form(task, act(status(task)));
+      case DO, APPROVE -> stepUrl(base, task);
     };
+  }
+
+  private String stepUrl(String base, Task task) {
+    StepStatus status = status(task);
+    if (status.doneOutside()
+        && status.step() instanceof Step.Obligation duty
+        && duty.appoints().isPresent()) {
+      return base + "/reviewer";
+    }
+    return status.step().items().isFor(StepItems.ForEach.PROMISE)
+        ? base + "/contacts"
+        : form(task, act(status));
   }
 
   private String detailsPath(Task task) {
