@@ -2875,6 +2875,7 @@ components:
       x-record: org.candour.api.cases.PaperResponse$Answers
       properties:
         step: { description: "The id of the step, or “referral”." }
+        undated: { description: "Whether the step was ticked off without a date. `happened` is then only the earliest possible day." }
         cameTo: { description: "The chosen answer, option or outcome, as text." }
         answers: { description: "Excludes the entries that are merged chronologically." }
     PaperAnswer:
@@ -2965,6 +2966,8 @@ components:
         kind: { type: string, enum: [obligation, decision, endorsement] }
         noLongerNeeded:
           description: "Whether a decision overtook the step. Its state is then `not-asked`, but it can still be recorded."
+        doneOutside: { description: Whether it was done before the review was added to the service. }
+        undated: { description: "Whether it was ticked off without a date. It then has no `met`." }
         place: { description: The sequence number of the entry that completed the step. }
         planned: { allOf: [ { $ref: "#/components/schemas/When" } ], description: "The latest planned date." }
         silence:

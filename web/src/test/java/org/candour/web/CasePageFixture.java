@@ -42,12 +42,14 @@ import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -269,6 +271,33 @@ public final class CasePageFixture {
   /** Also records these events, as the business unit. */
   public CasePageFixture with(JournalEvent... events) {
     return withAt(NOW, events);
+  }
+
+  /** Ticks a step off without a date, as when a review is added while under way. */
+  public CasePageFixture doneOutside(String step) {
+    List<EntryFlag> flags =
+        Stream.of(EntryFlag.Kind.OUTSIDE, EntryFlag.Kind.UNDATED)
+            .map(kind -> new EntryFlag(kind, Optional.empty(), ""))
+            .toList();
+    journal.replaceAll(
+        entry ->
+            entry.event() instanceof ReviewEvent.ReviewOpened
+                ? new JournalEntry(
+                    entry.subject(),
+                    entry.sequence(),
+                    entry.metadata(),
+                    entry.event(),
+                    new Verdict(true, flags.subList(0, 1), Map.of()))
+                : entry);
+    journal.add(
+        new JournalEntry(
+            caseFile().subject(),
+            journal.size() + 1L,
+            journal.get(0).metadata(),
+            new ProgressEvent.StepDone(
+                "review-1", step, Optional.empty(), Optional.empty(), Map.of()),
+            new Verdict(true, flags, Map.of())));
+    return this;
   }
 
   /** Records these events as soon as the case is referred. */

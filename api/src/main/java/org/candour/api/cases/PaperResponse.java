@@ -34,6 +34,7 @@ public record PaperResponse(
       String name,
       Optional<String> agency,
       EventTime happened,
+      boolean undated,
       Optional<String> cameTo,
       List<Answer> answers) {
     static Answers of(PaperSource paperSource) {
@@ -42,6 +43,7 @@ public record PaperResponse(
           paperSource.stepName(),
           paperSource.agency(),
           paperSource.happened(),
+          paperSource.undated(),
           paperSource.outcome(),
           paperSource.lines().stream().map(line -> new Answer(line.label(), line.text())).toList());
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.candour.api.cases.StepResponse;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AddReviewUnderWay;
@@ -26,12 +27,15 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.reviews.commission.CommissionView;
+import org.candour.deploy.PreviousRelease;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
@@ -45,6 +49,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.web.cases.TaskLinks;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -141,6 +146,7 @@ class ReviewUnderWayTest {
     assertThat(returns.state()).isEqualTo(StepStatus.State.MET);
     assertThat(returns.knownDate()).isEmpty();
     assertThat(returns.due()).isEmpty();
+    assertThat(StepResponse.of(returns).undated()).isTrue();
     OnDate day = new OnDate(LocalDate.of(2026, 9, 8));
     CaseView corrected =
         execute(
@@ -219,6 +225,55 @@ class ReviewUnderWayTest {
   }
 
   @Test
+  void takes_no_request_for_returns_that_were_collected_outside() {
+    CaseView added = done(add(command("Rae Holt", NOTIFIED)));
+    ReturnRequestCommand request =
+        new ReturnRequestCommand.RequestReturns(
+            REVIEW,
+            "agency-facts",
+            Set.of("police-force"),
+            List.of(),
+            Map.of(),
+            Map.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of(),
+            Map.of(),
+            true);
+    assertThat(
+            messages(
+                casework
+                    .returnRequests()
+                    .execute(office.user(ANN), added.reference(), request, CommandOptions.now())))
+        .contains("collected outside Candour");
+  }
+
+  @Test
+  void waits_for_a_rolling_upgrade_to_finish() throws Exception {
+    AddReviewUnderWay command = command("Mid Upgrade", NOTIFIED);
+    new PreviousRelease(own.store()).assertBlocks(() -> add(command));
+    done(add(command));
+  }
+
+  @Test
+  void can_have_a_meeting_from_before_the_first_policy() {
+    OnDate day = new OnDate(LocalDate.of(2026, 9, 15));
+    CommandOptions options = CommandOptions.now().reportedAt(day);
+    assertThat(
+            done(casework
+                    .meetings()
+                    .call(
+                        office.user(ANN),
+                        "safeguarding-partners",
+                        day,
+                        MeetingMode.IN_ROOM,
+                        options))
+                .status()
+                .startsAt())
+        .isEqualTo(day);
+  }
+
+  @Test
   void is_for_the_business_unit_only() {
     AddReviewUnderWay command = command("Not Mine");
     assertThat(casework.underWay().preview(office.user(STAFF), command)).isEmpty();
@@ -232,6 +287,12 @@ class ReviewUnderWayTest {
     assertThat(added.assessment().findings()).as("a blank earlier step is only a task").isEmpty();
     assertThat(UninvitedReviewer.of(review(added), added.history()))
         .contains(new UninvitedReviewer("Stuart Eze"));
+    assertThat(added.tasks())
+        .filteredOn(shown -> shown.own() && shown.task().name().equals("Invite the reviewer"))
+        .map(shown -> new TaskLinks(added).url(shown.task()))
+        .singleElement()
+        .asString()
+        .endsWith("/reviewer");
     assertThat(messages(invite(added, "stuart"))).contains("email address");
     assertThat(done(invite(added, "stuart@example.org")).link()).isPresent();
     assertThat(messages(invite(added, "other@example.org"))).contains("no reviewer waiting");

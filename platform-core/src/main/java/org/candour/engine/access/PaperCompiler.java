@@ -65,6 +65,7 @@ public record PaperCompiler(Paper paper, ReviewStatus review, Journal journal, I
         review.type().step(step).map(Step::name).orElse(review.type().name()),
         PaperSource.agencyOf(known.event()),
         known.happened(),
+        known.provenance() == Provenance.OUTSIDE_UNDATED,
         PaperSource.outcome(known.event(), review.type().step(step))
             .or(() -> Optional.of(Provenance.LABEL).filter(label -> known.isOutside())),
         lines(step, known));

@@ -8,6 +8,7 @@ import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
@@ -21,6 +22,7 @@ import org.candour.domain.time.EventTime;
  * @param sequence the entry's sequence number
  * @param step the step id, or {@code referral} for the referral
  * @param agency the agency that gave it, if each involved agency owes one
+ * @param undated whether its date is unknown, so that {@code happened} is the earliest possible
  * @param outcome the label of the chosen answer, option or outcome
  * @param lines its answers as text, in question order
  */
@@ -30,10 +32,16 @@ public record PaperSource(
     String stepName,
     Optional<String> agency,
     EventTime happened,
+    boolean undated,
     Optional<String> outcome,
     List<Line> lines) {
   public PaperSource {
     lines = List.copyOf(lines);
+  }
+
+  /** Formats its date, or says that it has none. */
+  public String when() {
+    return undated ? Provenance.NO_DATE : happened.displayText();
   }
 
   /**

@@ -56,6 +56,13 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
         .orElse(entry.metadata().happened());
   }
 
+  /** Formats its event time after corrections, or says that none was given. */
+  public String when() {
+    return happened().equals(entry.metadata().happened())
+        ? FormattedEntry.when(entry)
+        : happened().displayText();
+  }
+
   /** Describes each correction. */
   List<String> describeCorrections(Framework framework) {
     return corrections().stream()

@@ -24,9 +24,14 @@ public record FormattedEntry(
 
   /** Formats the event time. */
   public String when() {
+    return when(entry);
+  }
+
+  /** Formats the event time as it was first recorded, or says that none was given. */
+  public static String when(JournalEntry entry) {
     return entry.verdict().has(EntryFlag.Kind.UNDATED)
         ? Provenance.NO_DATE
-        : stamp().happened().displayText();
+        : entry.metadata().happened().displayText();
   }
 
   /**

@@ -84,7 +84,7 @@ public record PaperPage(
             .agency()
             .map(id -> FrameworkNames.agency(view.framework(), id) + ", ")
             .orElse("")
-        + paperSource.happened().displayText();
+        + paperSource.when();
   }
 
   private static List<AnswerLine> given(PaperView paper, PaperStatus paperStatus) {

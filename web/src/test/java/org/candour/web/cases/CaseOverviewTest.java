@@ -93,6 +93,15 @@ class CaseOverviewTest {
   }
 
   @Test
+  void returns_that_were_collected_outside_are_said_to_be() {
+    CaseView view =
+        CasePageFixture.withStep("kent", "agency-summaries").doneOutside("agency-summaries").view();
+    assertThat(html(view, page(view, null)))
+        .contains("These returns were collected outside Candour")
+        .doesNotContain("Ask another agency");
+  }
+
+  @Test
   void an_overdue_return_is_chased_with_its_contact() {
     for (CasePageFixture fixture : withOverdueReturns()) {
       CasePage page = page(fixture.view(), null);

@@ -23,10 +23,13 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
+import org.candour.engine.access.PaperCompiler;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.history.HistoryPageFixture;
@@ -217,6 +220,7 @@ class CasePageFactoryTest {
             "Information <returned>",
             Optional.empty(),
             new OnDate(LocalDate.of(2026, 1, 14)),
+            false,
             Optional.of("Nothing <held>"),
             List.of(LineFixture.of("What is held?", "Two <notes>.")));
     String page = paper(scenes.view(), List.of(given), null);
@@ -227,6 +231,25 @@ class CasePageFactoryTest {
     assertFalse(page.contains("Parts of this paper are hidden"), page);
     assertTrue(page.contains("Opening it is logged."), page);
     assertTrue(paper(scenes.view(), List.of(), null).contains("No information has been received"));
+  }
+
+  @Test
+  void show_no_day_for_a_step_that_was_ticked_off_without_one() {
+    CaseView view =
+        CasePageFixture.withStep("kent", "agency-summaries").doneOutside("agency-summaries").view();
+    ReviewStatus review = view.assessment().reviews().get(0);
+    List<PaperSource> ticked =
+        view.framework().papers().values().stream()
+            .flatMap(
+                paper ->
+                    new PaperCompiler(
+                            paper, review, Journal.of(view.history()), CasePageFixture.NOW)
+                        .sources().stream())
+            .filter(source -> source.step().equals("agency-summaries"))
+            .toList();
+    String page = paper(withPapers().view(), ticked, null);
+    assertTrue(page.contains("Date not recorded"), page);
+    assertFalse(page.contains(ticked.get(0).happened().displayText()), page);
   }
 
   @Test
@@ -250,6 +273,7 @@ class CasePageFactoryTest {
             "Returned",
             Optional.of(agency),
             new OnDate(LocalDate.of(2026, 1, 15)),
+            false,
             Optional.of("Not <involved>"),
             List.of());
     String page = paper(scenes.view(), List.of(none), merged);

@@ -166,8 +166,8 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
                 .map(at -> "." + at)
                 .orElse(""),
         title(source),
-        (isReturn(source) ? receipt(source) : "")
-            + source.happened().displayText()
+        (isReturn(source) && !source.undated() ? receipt(source) : "")
+            + source.when()
             + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
         variant,
         passages);

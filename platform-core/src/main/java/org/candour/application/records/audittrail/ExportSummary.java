@@ -262,7 +262,7 @@ public record ExportSummary(
             "   Entry "
                 + journalEntry.sequence()
                 + ", "
-                + journalEntry.metadata().happened().displayText()
+                + FormattedEntry.when(journalEntry)
                 + ": "
                 + formatter.title(journalEntry)
                 + ", by "

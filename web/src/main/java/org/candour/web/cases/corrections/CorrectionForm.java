@@ -20,6 +20,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.text.FormattedEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.DependentSteps;
@@ -165,7 +166,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
     List<StepStatus> dependents = new DependentSteps(view).of(original);
     return new CorrectionPage.Entry(
         view.formatter().title(original),
-        "Entry " + original.sequence() + ", " + original.metadata().happened().displayText(),
+        "Entry " + original.sequence() + ", " + FormattedEntry.when(original),
         entry.mayBeWithdrawn(),
         dependents.stream().map(step -> step.step().doneName()).toList());
   }
@@ -185,10 +186,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
               f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
     }
     if (entry.mayChangeTime()) {
-      picks.add(
-          pick(
-              Corrected.HAPPENED,
-              "When it happened: " + entry.corrected().happened().displayText()));
+      picks.add(pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().when()));
     }
     if (entry.mayBeWithdrawn()) {
       picks.add(pick(Corrected.WITHDRAWN, "The whole entry: it did not happen"));
@@ -212,7 +210,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   private String before() {
     return field()
         .map(f -> AnswerLine.format(f, answer(f)))
-        .orElse(correctsEventTime() ? entry.corrected().happened().displayText() : "");
+        .orElse(correctsEventTime() ? entry.corrected().when() : "");
   }
 
   private String after() {

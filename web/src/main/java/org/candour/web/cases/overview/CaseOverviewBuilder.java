@@ -137,7 +137,8 @@ public record CaseOverviewBuilder(
   private Stream<StepStatus> currentReturns(ReviewStatus review, ReviewProgress progress) {
     return review.steps().stream()
         .filter(step -> view.reads(review.review()))
-        .filter(step -> review.type().asksForReturn(step.step()) && !step.agencies().isEmpty())
+        .filter(step -> review.type().asksForReturn(step.step()))
+        .filter(step -> step.doneOutside() || !step.agencies().isEmpty())
         .filter(
             step ->
                 progress.outcome().isEmpty()

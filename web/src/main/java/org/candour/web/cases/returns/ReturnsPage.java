@@ -24,6 +24,7 @@ public record ReturnsPage(
    * @param caption the review and the step, if the case has more than one section
    * @param heading its heading on the overview
    * @param isReturn false for another task that each agency completes, such as briefing staff
+   * @param doneOutside whether the agencies answered before the review was added
    * @param action the URL that chases are posted to
    * @param requestUrl the URL of the request form; empty if the user cannot ask more agencies
    * @param chaseAll the label of the button that chases all; empty unless several can be chased
@@ -33,6 +34,7 @@ public record ReturnsPage(
       String caption,
       String heading,
       boolean isReturn,
+      boolean doneOutside,
       List<ReturnRow> rows,
       String action,
       String requestUrl,

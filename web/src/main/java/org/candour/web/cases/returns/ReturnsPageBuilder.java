@@ -168,6 +168,7 @@ public record ReturnsPageBuilder(
 
   private static boolean hasBegun(StepStatus step) {
     return step.state() == StepStatus.State.OPEN
+        || step.doneOutside()
         || !step.byAgency().isEmpty()
         || (step.isDone() && !step.agencies().isEmpty());
   }
@@ -179,6 +180,7 @@ public record ReturnsPageBuilder(
     boolean canAsk =
         view.caller().canChangeCases()
             && review.closed().isEmpty()
+            && !step.doneOutside()
             && step.state() != StepStatus.State.NOT_ASKED;
     boolean several = rows.stream().filter(row -> !row.actions().chase().isEmpty()).count() > 1;
     return new ReturnsPage.Section(
@@ -186,6 +188,7 @@ public record ReturnsPageBuilder(
         review.type().name() + ": " + step.step().name(),
         heading(review, step.step(), received, rows.size()),
         review.type().asksForReturn(step.step()),
+        step.doneOutside(),
         rows,
         ReturnUrls.request(view, review.review()),
         canAsk ? ReturnUrls.request(view, review.review(), step.step().id()) : "",

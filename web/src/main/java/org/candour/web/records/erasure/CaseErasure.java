@@ -10,6 +10,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.text.FormattedEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.Urls;
@@ -43,7 +44,7 @@ record CaseErasure(CaseView view, Caller caller) {
         CaseHeader.name(view),
         entry.sequence(),
         view.formatter().title(entry),
-        "Entry " + entry.sequence() + ", " + entry.metadata().happened().displayText(),
+        "Entry " + entry.sequence() + ", " + FormattedEntry.when(entry),
         "The answer will be treated as not known. Deadlines counted from it may be"
             + " removed, but decisions will not change.",
         "If an answer is wrong, correct it instead.",

@@ -134,6 +134,19 @@ class RequestPagesTest {
   }
 
   @Test
+  void say_that_returns_were_collected_outside_and_offer_no_request() {
+    CaseView view =
+        CasePageFixture.withStep("kent", "agency-summaries").doneOutside("agency-summaries").view();
+    ReturnsPage page =
+        new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
+            .build(Optional.empty(), List.of(), Optional.empty(), 1);
+    assertThat(
+            TestPageRenderer.page("returns/returns.vm", CaseHeader.subpage(view, "Returns"), page))
+        .contains("These returns were collected outside Candour")
+        .doesNotContain("No agencies have been asked", "Request agency returns");
+  }
+
+  @Test
   void point_each_refusal_at_the_input_it_concerns() {
     CaseView view = withReturns();
     AgencyRequestForm form =
