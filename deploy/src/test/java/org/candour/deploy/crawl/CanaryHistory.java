@@ -52,18 +52,24 @@ record CanaryHistory(CanaryCase subject) {
             + review.at("/actions/1/id").asText(),
         "{'reason': '$HISTORY_REMOVAL_REASON'}");
     subject.disclosures().erased(Canary.REMOVED_PAST_ACTION);
+    String pages = "/p/" + subject.id("partnership");
+    subject.remember("URL for GET /p/{partnership}/history", pages + "/history?actions=open");
+    subject.remember(
+        "URL for GET /p/{partnership}/under-way/{type}",
+        pages + "/under-way/" + subject.id("type") + "?from=" + review.path("id").asText());
     subject.ids("action owner").forEach(agency -> track(history, reference, agency));
   }
 
   /** The owner reads the action, but not its recommendation, its notes or its review's title. */
   private void track(String history, String reference, String agency) {
+    // Canary texts share most of their words, so the first row stays or it would count as reworded.
     String plan =
-        "Review,Recommendation,Action,Notes,Status\n%s,%s,Send out the %s,%s,Ongoing"
+        "Review,Recommendation,Action,Notes,Status\n%1$s,%2$s,%3$s,,Ongoing\n%1$s,%2$s,%4$s,%3$s,Ongoing"
             .formatted(
                 reference,
                 subject.text(Canary.PAST_RECOMMENDATION),
-                subject.text(Canary.TRACKED_PAST_ACTION),
-                subject.text(Canary.PAST_ACTION));
+                subject.text(Canary.PAST_ACTION),
+                subject.text(Canary.TRACKED_PAST_ACTION));
     subject.post(Role.UNIT, history + "/import/actions", request(plan, subject.id("type")));
     subject.post(
         Role.UNIT,

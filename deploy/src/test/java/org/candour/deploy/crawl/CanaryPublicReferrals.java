@@ -24,7 +24,15 @@ record CanaryPublicReferrals(CanaryCase subject) {
   }
 
   void store() {
-    send(Canary.WAITING_REFERRAL);
+    String inbox = subject.api() + "/public-referrals";
+    subject.post(Role.UNIT, inbox, "{'turn': 'on'}");
+    subject.remember("URL for listPublicReferrals", inbox + "?show=declined");
+    subject.remember(
+        "URL for GET /p/{partnership}/referrals",
+        "/p/" + subject.id("partnership") + "/referrals?show=declined");
+
+    JsonNode waiting = subject.get(Role.UNIT, send(Canary.WAITING_REFERRAL));
+    subject.remember("referral file", waiting.at("/files/0/id").asText());
     JsonNode declined =
         subject.post(
             Role.UNIT,

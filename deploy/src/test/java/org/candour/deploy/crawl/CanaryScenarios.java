@@ -94,6 +94,7 @@ final class CanaryScenarios {
         "{'do': 'save-return', 'answers': {'chronology': [{'day': '%s', 'event': '$DRAFT_RETURN'}]}}",
         day(-9));
     steps.importChronology();
+    mk.storeEach(steps::beginUpload);
     steps.manageAccess();
     Map<String, String> panel =
         Map.of("@DECIDER", "health", "helen-marsh", "council-children", "tom-ferris", "police");

@@ -165,6 +165,25 @@ final class CanarySteps {
         "case file", subject.get(UNIT, subject.caseUrl() + "/files").at("/files/0/file").asText());
   }
 
+  /** Every role is given the links to a file that the drafter has uploaded and not yet saved. */
+  void beginUpload() {
+    Canary canary = Canary.UPLOAD_BEING_CHECKED;
+    JsonNode held = subject.upload(DRAFTER, returnUrl(DRAFTER) + "/upload?", canary, canary);
+    String pages =
+        "/p/%s/cases/%s/returns/review-1/%s/%s/upload/"
+            .formatted(
+                subject.id("partnership"),
+                subject.id("reference"),
+                subject.id("return step"),
+                agencyOf(DRAFTER));
+    for (String page : List.of("check", "file")) {
+      subject.remember(
+          "URL for GET /p/{partnership}/cases/{reference}/returns/{review}/{step}/{agency}/upload/"
+              + page,
+          pages + page + "?upload=" + held.path("upload").asText());
+    }
+  }
+
   /** An erasure also removes private notes and packs, so it comes before them. */
   private void correctAndErase(String place, String field) {
     String correction = "{'do': 'correct', 'place': %s, 'field': '%s', 'value': '$%s'}";

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.MailingDemo;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.TestInstance;
  * with the table in {@link Canary}, for leaks and for text that is wrongly hidden.
  *
  * <p>{@code deploy/test} plays one scenario, in which an asked agency reads every route and five
- * other roles the main channels. {@code deploy/test whole} plays them all.
+ * other roles the main channels. {@code deploy/test whole} plays them all, or those whose names
+ * match {@code -Dcandour.scenarios}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConfidentialityIT {
@@ -63,26 +65,42 @@ class ConfidentialityIT {
                 OpenApiEndpointReader.of(openApi).operations().stream(),
                 PageRouteScanner.ofPages().stream())
             .toList();
-    playMkTogether();
+    play("mkTogether", this::playMkTogether);
     if (TestScope.WHOLE) {
-      crawl(scenarios.auditOfCaseFiles());
-      crawl(scenarios.selfAssessment());
-      crawl(scenarios.published());
-      crawl(scenarios.underWay());
-      playDudley();
-      crawl(scenarios.stockport());
-      crawl(scenarios.kent());
-      crawl(scenarios.kentBeforeThePanel());
-      crawl(scenarios.fromTemplate());
-      crawl(scenarios.withReviewers());
-      crawl(scenarios.schools());
-      crawl(scenarios.sandbox());
+      play("auditOfCaseFiles", () -> crawl(scenarios.auditOfCaseFiles()));
+      play("selfAssessment", () -> crawl(scenarios.selfAssessment()));
+      play("published", () -> crawl(scenarios.published()));
+      play("underWay", () -> crawl(scenarios.underWay()));
+      play("dudley", this::playDudley);
+      play("stockport", () -> crawl(scenarios.stockport()));
+      play("kent", () -> crawl(scenarios.kent()));
+      play("kentBeforeThePanel", () -> crawl(scenarios.kentBeforeThePanel()));
+      play("fromTemplate", () -> crawl(scenarios.fromTemplate()));
+      play("withReviewers", () -> crawl(scenarios.withReviewers()));
+      play("schools", () -> crawl(scenarios.schools()));
+      play("sandbox", () -> crawl(scenarios.sandbox()));
     }
   }
 
   @AfterAll
   void stopDemo() {
     demo.close();
+  }
+
+  /** A scenario that cannot be set up is a difference, so that it does not hide the later ones. */
+  private void play(String name, Runnable scenario) {
+    if (!name.matches(System.getProperty("candour.scenarios", ".*"))) {
+      return;
+    }
+    int earlier = differences.size();
+    try {
+      scenario.run();
+    } catch (RuntimeException | AssertionError e) {
+      differences.add(name + ": NOT PLAYED: " + Throwables.getStackTrace(e));
+    }
+    List<String> found = differences.subList(earlier, differences.size());
+    System.out.println("Confidentiality, " + name + ": " + found.size() + " differences");
+    found.forEach(System.out::println);
   }
 
   private void playMkTogether() {

@@ -274,6 +274,34 @@ class IsolationIT {
         "there they go by their own name");
   }
 
+  /**
+   * These parameters have names that mean something else on other routes, so the crawl skips them.
+   */
+  @Test
+  void imported_history_from_there_cannot_be_continued_or_tracked() {
+    String review = miltonKeynes.values().of("", "pastReview");
+    String action = miltonKeynes.values().of("", "pastItem");
+    Set<String> hidden = minus(miltonKeynes, dudley);
+    CrawlFindings told = new CrawlFindings();
+    CrawlUser unit = dudley.unit();
+
+    List<Integer> statuses =
+        Stream.of(
+                page("/p/dudley/under-way/child-rapid-review"),
+                page("/p/dudley/under-way/child-rapid-review?from=" + review),
+                page("/p/dudley/history?actions=open&selected=" + review),
+                unit.form("/p/dudley/history", "&actions=" + action))
+            .map(request -> told.send(unit, request, hidden).status())
+            .toList();
+
+    assertEquals("", told.report());
+    assertEquals(List.of(200, 404, 200, 422), statuses);
+  }
+
+  private static CrawlRequest page(String url) {
+    return new CrawlRequest("page", "GET", url, "", "", Map.of());
+  }
+
   private static CrawlRequest asked(String entry) {
     return new CrawlRequest(
         "recordOnPeople",

@@ -341,6 +341,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("quote", "100");
     all.put("amount", "100");
     all.put("candidate", "2");
+    all.put("invite-reviewer:address", "reviewer@example.org");
     all.put("reply-as-reviewer:request", "2");
     all.put("/reviewer:entry", "2");
     all.put("/reviewer:form", "budget");
@@ -367,9 +368,12 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("appoint:kind", "agency");
     all.put("give-access:until", TestClock.today().plusDays(9).toString());
     all.put("day", TestClock.today().toString());
-    all.put("on-day", "2");
-    all.put("on-month", "2");
-    all.put("on-year", "2026");
+    for (String date : List.of("on", "/invite:from")) {
+      all.put(date + "-day", "2");
+      all.put(date + "-month", "2");
+      all.put(date + "-year", "2026");
+    }
+    all.put("/invitations:sent", "yes");
     all.put("after", "0");
     all.put("from", "2026-01-01");
     all.put("compare:to", TestClock.today().toString());
@@ -736,16 +740,15 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /** Sends a public referral and declines it, so that the crawl cannot use it up. */
   private static void aPublicReferral(
       CrawlUser unit, SetupScript story, String mark, Map<String, String> all) {
+    String inbox = "/api/partnerships/" + story.partnership() + "/public-referrals";
+    post(unit, inbox, "{'turn': 'on'}"); // an earlier crawl may have turned the form off
     String request = CanaryPublicReferrals.request(story.partnership(), mark, mark);
     String reference =
         post(unit, CanaryPublicReferrals.form(story.partnership()), request)
             .path("reference")
             .asText();
     JsonNode declined =
-        post(
-            unit,
-            "/api/partnerships/" + story.partnership() + "/public-referrals/" + reference,
-            "{'do': 'decline', 'reason': '" + mark + "'}");
+        post(unit, inbox + "/" + reference, "{'do': 'decline', 'reason': '" + mark + "'}");
     all.put("referral", reference);
     all.put("listPublicReferrals:show", "declined");
     for (String where : List.of("getFileOfPublicReferral", "{referral}/files")) {
