@@ -281,6 +281,11 @@ final class OwnTenantCrawl {
     if (route.endsWith("/{agency}/upload/check")) {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/upload/check");
     }
+    if (route.endsWith("/participants/import")) {
+      return homeForms.stream()
+          .filter(form -> form.action().endsWith("/people/import"))
+          .findFirst();
+    }
     if (route.equals("/invitations")) {
       return redirected("^.*/notes$", route);
     }
