@@ -1,6 +1,7 @@
 package org.candour.persistence;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,6 +75,15 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
             JpaInvitation.class,
             Map.of("p", partnership.value(), "secret", secret.array()))
         .map(JpaInvitation::link);
+  }
+
+  @Override
+  public List<PersonLinkRow> links(PartnershipId partnership) {
+    return rows
+        .list("invitation.links", JpaInvitation.class, Map.of("p", partnership.value()))
+        .stream()
+        .map(JpaInvitation::link)
+        .toList();
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.FieldPrefix;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
@@ -98,10 +99,12 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
               details.cover().filter(cover -> !cover.until().isBefore(today()))));
     }
     boolean linkExpired =
-        roster
-            .invitation(person)
-            .filter(invitee -> !context.now().isBefore(invitee.until()))
-            .isPresent();
+        InvitedPerson.isProvisional(person)
+            && new InvitationExpiry(context.partnership(), context.request().tx())
+                .applyTo(roster)
+                .invitation(person)
+                .filter(invitee -> !context.now().isBefore(invitee.until()))
+                .isPresent();
     return linkExpired
         ? inviteAgain(agency, person)
         : new EnrolledContact(

@@ -186,7 +186,9 @@ public record InvitationAcceptance(CommandRunner runner) {
     if (link.sequence() != invitedPerson.sequence()) {
       return LinkStatus.REPLACED;
     }
-    return now.isBefore(invitedPerson.until()) ? LinkStatus.OPEN : LinkStatus.ENDED;
+    return now.isBefore(invitedPerson.extendedTo(link.until()).until())
+        ? LinkStatus.OPEN
+        : LinkStatus.ENDED;
   }
 
   /**
@@ -230,6 +232,9 @@ public record InvitationAcceptance(CommandRunner runner) {
     if (link.status() == LinkStatus.REPLACED || link.status() == LinkStatus.DECLINED) {
       throw RollbackException.refused(
           Reason.integrity("link", "This link has been replaced by a newer one."));
+    }
+    if (link.status() == LinkStatus.ENDED) {
+      throw RollbackException.refused(Reason.integrity("invited", "This invitation has expired."));
     }
     if (link.status() == LinkStatus.WAITING) {
       return link;

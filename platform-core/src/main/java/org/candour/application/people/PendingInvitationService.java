@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.application.messaging.mail.InvitationLinkIssuer;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.framework.Framework;
@@ -79,7 +80,8 @@ public record PendingInvitationService(CommandRunner runner, QueryRunner queries
 
   private static Optional<InvitedPerson> invitee(
       PartnershipJournal journal, AccountProfile profile) {
-    Roster roster = journal.roster();
+    Roster roster =
+        new InvitationExpiry(journal.partnership(), journal.tx()).applyTo(journal.roster());
     return roster.invited().values().stream()
         .filter(invitee -> invitee.isPending() && !journal.data().closed())
         .filter(invitee -> profile.matches(roster.address(invitee.person())))

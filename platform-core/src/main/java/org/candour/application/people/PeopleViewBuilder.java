@@ -10,6 +10,7 @@ import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.admin.ProvisioningRepository;
+import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -23,7 +24,9 @@ public record PeopleViewBuilder(RequestContext request) {
   /** Builds the view from a journal, with the seats on the given day. */
   PeopleView of(PartnershipData.StoredJournal journal, LocalDate day) {
     Framework framework = request.data().history().on(day).orElse(request.caller().framework());
-    Roster roster = Engine.roster(journal.entries(), Instant.MAX);
+    Roster roster =
+        new InvitationExpiry(request.partnership(), request.tx())
+            .applyTo(Engine.roster(journal.entries(), Instant.MAX));
     Instant moment = latest(journal);
     Appointments appointments = roster.appointments().at(moment);
     return new PeopleView(

@@ -18,6 +18,7 @@ import org.candour.domain.time.LondonTime;
  * @param account their id in the partnership, once they have accepted
  * @param ended when they accepted, or when the invitation was withdrawn
  * @param moves the existing person whom the link moves to a new account; empty for a newcomer
+ * @param until when the link expires, which is the last instant of a day
  */
 public record InvitedPerson(
     PersonId person,
@@ -25,9 +26,22 @@ public record InvitedPerson(
     Instant since,
     Optional<PersonId> account,
     Optional<Instant> ended,
-    Optional<PersonId> moves) {
-  /** How long an invitation link is valid. */
+    Optional<PersonId> moves,
+    Instant until) {
+  /** How long an invitation link is valid, unless it is extended. */
   public static final Duration LINK = Duration.ofDays(7);
+
+  private static final Duration LONGEST_LINK = Duration.ofDays(90);
+
+  InvitedPerson(
+      PersonId person,
+      long sequence,
+      Instant since,
+      Optional<PersonId> account,
+      Optional<Instant> ended,
+      Optional<PersonId> moves) {
+    this(person, sequence, since, account, ended, moves, endOfDay(since.plus(LINK)));
+  }
 
   /** Returns the provisional person id for this invitation id. */
   public static PersonId provisionalId(String id) {
@@ -44,9 +58,21 @@ public record InvitedPerson(
     return ended.isEmpty();
   }
 
-  /** Returns when the link expires, which is the last instant of a day. */
-  public Instant until() {
-    return LondonTime.endOf(LondonTime.dayOf(since.plus(LINK))).minusNanos(1000);
+  /** Returns this invitation lasting at least to the end of that day, within its limit. */
+  public InvitedPerson extendedTo(Instant wanted) {
+    Instant end = wanted.isBefore(latestExpiry()) ? endOfDay(wanted) : latestExpiry();
+    return end.isAfter(until)
+        ? new InvitedPerson(person, sequence, since, account, ended, moves, end)
+        : this;
+  }
+
+  /** Returns the limit of any extension. A link that moves an account is never extended. */
+  Instant latestExpiry() {
+    return endOfDay(since.plus(moves.isPresent() ? LINK : LONGEST_LINK));
+  }
+
+  private static Instant endOfDay(Instant instant) {
+    return LondonTime.endOf(LondonTime.dayOf(instant)).minusNanos(1000);
   }
 
   InvitedPerson reissued(long entry, Instant at) {
@@ -54,7 +80,7 @@ public record InvitedPerson(
   }
 
   InvitedPerson ending(Optional<PersonId> as, Instant at) {
-    return new InvitedPerson(person, sequence, since, as, Optional.of(at), moves);
+    return new InvitedPerson(person, sequence, since, as, Optional.of(at), moves, until);
   }
 
   /**

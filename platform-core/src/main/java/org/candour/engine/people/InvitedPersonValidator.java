@@ -195,7 +195,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
     if (invited.filter(InvitedPerson::isPending).isEmpty()) {
       result.addViolation(
           Reason.integrity("invited", "This invitation has been used or withdrawn."));
-    } else if (!context.now().isBefore(invited.get().until())) {
+    } else if (!context.now().isBefore(invited.get().latestExpiry())) {
       result.addViolation(Reason.integrity("invited", "This invitation has expired."));
     }
     Optional<PersonId> moves = roster().movedBy(invitee);

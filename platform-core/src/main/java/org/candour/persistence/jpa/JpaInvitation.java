@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
         "update JpaInvitation r set r.triedAt = :at where r.partnership = :p"
             + " and r.secret = :secret")
 @NamedQuery(
+    name = "invitation.links",
+    query = "select r from JpaInvitation r where r.partnership = :p and r.invited <> ''")
+@NamedQuery(
     name = "invitation.reused",
     query = "select r from JpaInvitation r where r.partnership = :p and r.triedAt is not null")
 @NamedQuery(

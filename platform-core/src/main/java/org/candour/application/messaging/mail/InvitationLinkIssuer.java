@@ -1,6 +1,7 @@
 package org.candour.application.messaging.mail;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ import org.candour.engine.tasks.Task;
 public record InvitationLinkIssuer(MailEnqueuer context) {
   private static final String ABOUT = "invitation";
   private static final String REMINDER = ABOUT + "/reminder/";
+
+  /** How long a link outlasts the returns that it asks for. */
+  private static final Duration AFTER_DUE = Duration.ofDays(14);
 
   /** Enqueues the invitation as a separate, immediate email. */
   public void send(InvitedPerson invitedPerson) {
@@ -110,7 +114,14 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
             invitedPerson ->
                 invitedPerson.isPending() && context.now().isBefore(invitedPerson.until()))
         .filter(invitedPerson -> Long.toString(invitedPerson.sequence()).equals(row.occurrence()))
-        .map(invitedPerson -> issue(invitedPerson, ""));
+        .map(invitedPerson -> issue(extendedForRequests(invitedPerson), ""));
+  }
+
+  private InvitedPerson extendedForRequests(InvitedPerson invitee) {
+    return new InviteeRequests(context, invitee)
+        .lastDue()
+        .map(due -> invitee.extendedTo(due.plus(AFTER_DUE)))
+        .orElse(invitee);
   }
 
   Optional<InvitedPerson> invited(PersonId person) {
@@ -120,6 +131,8 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
             .journal(
                 JournalSubject.ofPartnership(context.partnership().value()),
                 Ids.ofPartnership(context.partnership()));
-    return Engine.roster(journal.entries(), Instant.MAX).invitation(person);
+    return new InvitationExpiry(context.partnership(), context.tx())
+        .applyTo(Engine.roster(journal.entries(), Instant.MAX))
+        .invitation(person);
   }
 }

@@ -1,8 +1,10 @@
 package org.candour.application.messaging.mail;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.CaseRow;
@@ -23,6 +25,25 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
    * full.
    */
   List<MailItem> render(MailSender sender, boolean reminder) {
+    return outstanding()
+        .map(request -> render(request.caseId(), request.task(), sender, reminder))
+        .sorted(
+            Comparator.comparing((MailItem item) -> item.due().orElse(LocalDate.MAX))
+                .thenComparing(MailItem::subject))
+        .toList();
+  }
+
+  /** Returns the last instant at which any outstanding return is on time. */
+  Optional<Instant> lastDue() {
+    return outstanding()
+        .flatMap(request -> request.task().dueBefore().stream())
+        .max(Comparator.naturalOrder())
+        .map(late -> late.minusNanos(1));
+  }
+
+  private record Request(String caseId, Task task) {}
+
+  private Stream<Request> outstanding() {
     TaskRepository tasks = context.tx().repository(TaskRepository.class);
     return tasks
         .ofCases(context.partnership(), tasks.dependingOnPeople(context.partnership()))
@@ -32,11 +53,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
             inCase ->
                 inCase.getValue().stream()
                     .filter(task -> includes(inCase.getKey(), task))
-                    .map(task -> render(inCase.getKey(), task, sender, reminder)))
-        .sorted(
-            Comparator.comparing((MailItem item) -> item.due().orElse(LocalDate.MAX))
-                .thenComparing(MailItem::subject))
-        .toList();
+                    .map(task -> new Request(inCase.getKey(), task)));
   }
 
   private MailItem render(String caseId, Task task, MailSender sender, boolean reminder) {

@@ -70,12 +70,12 @@ public class InvitationLinkService {
     IN("You have already accepted this invitation.", "Go to your home page to get started."),
     /** The link has expired. */
     ENDED(
-        "Invitation links expire after 7 days.",
+        "Invitation links work for a limited time, usually 7 days.",
         "Ask the person who invited you to send a new one."),
     /** A newer link has replaced it. */
     REPLACED(
         "This link no longer works because you have been sent a newer one.",
-        "Use the link in your most recent invitation."),
+        "Use the link in your most recent email from the partnership. It may be a request for information or a reminder."),
     /** The invitation was withdrawn. */
     WITHDRAWN(
         "The partnership has withdrawn this invitation.",

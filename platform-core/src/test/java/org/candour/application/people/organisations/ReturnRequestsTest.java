@@ -23,9 +23,13 @@ import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.crypto.Secret;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.application.people.InvitationAcceptance;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.people.InvitedPerson;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -157,6 +161,38 @@ class ReturnRequestsTest {
     assertThat(overdue.joinPath()).isPresent();
     late.casework().reminders().enqueue(db.here());
     assertThat(late.mails()).isEmpty();
+  }
+
+  @Test
+  void keeps_a_newcomers_link_open_for_two_weeks_after_the_due_date(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    send(
+        unit,
+        unit.refer("ann", "council"),
+        request(Set.of(), newSchool("Weir School", contact("sam")), true));
+    RenderedMail mail = unit.mails().get(0);
+    String path = mail.joinPath().orElseThrow();
+    Secret secret = Secret.of(path.substring(path.lastIndexOf('/') + 1)).orElseThrow();
+    Instant end = LondonTime.endOf(mail.items().get(0).due().orElseThrow().plusDays(14));
+
+    InvitedPerson sam =
+        unit.casework()
+            .people()
+            .view(unit.user("ann"), Optional.empty())
+            .orElseThrow()
+            .roster()
+            .invited()
+            .values()
+            .iterator()
+            .next();
+    assertThat(sam.until()).isBetween(end.minusSeconds(1), end);
+    assertThat(sam.extendedTo(Instant.MAX).until()).isBefore(sam.since().plus(Duration.ofDays(91)));
+    assertThat(
+            new DirectoryFixture(db, end).casework().invitationAcceptance().find(db.here(), secret))
+        .map(InvitationAcceptance.Found::status)
+        .contains(InvitationAcceptance.LinkStatus.ENDED);
+    new DirectoryFixture(db, end.minusSeconds(60))
+        .accept("sam", new IssuedInvitationLink(db.here(), "sam", secret, end));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.candour.application.common.store.admin;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,9 @@ public interface ProvisioningRepository {
 
   /** Finds an invited person's link by the hash of its secret. */
   Optional<PersonLinkRow> link(PartnershipId partnership, ByteString secret);
+
+  /** Returns the links of all invited people. */
+  List<PersonLinkRow> links(PartnershipId partnership);
 
   /** Records that another user tried a link after it had been used. */
   void recordReuseAttempt(PartnershipId partnership, ByteString secret, Instant at);
