@@ -12,6 +12,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.tasks.Task;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
@@ -57,6 +58,12 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
                             + Sentence.capitalise(due.responsiblePartyName())))
         .distinct()
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
+    if (view.caller().inBusinessUnit() && lacksMembers()) {
+      notices.add(
+          Link.to(
+              "Invited members count once they accept. Check who is waiting on the People page",
+              Urls.of("p", view.caller().user().partnership().value(), "people")));
+    }
     if (!pages.withheldReasons().isEmpty()) {
       notices.add(Link.to("Some information is hidden from you for now", base + "/steps#unseen"));
     }
@@ -74,6 +81,17 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               base + "/access"));
     }
     return notices;
+  }
+
+  private boolean lacksMembers() {
+    return view.assessment().open().stream()
+            .anyMatch(
+                due ->
+                    due.unassignedReason().isPresent()
+                        && due.dueBefore().isPresent()
+                        && due.agency().isEmpty())
+        || view.permissions().tasks().stream()
+            .anyMatch(visible -> visible.task().kind() == Task.Kind.APPOINT_MEMBERS);
   }
 
   private List<Link> sentBack(ReviewStatus review) {

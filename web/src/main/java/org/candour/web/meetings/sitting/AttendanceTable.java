@@ -13,6 +13,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.MeetingArrivals;
@@ -36,7 +37,8 @@ public record AttendanceTable(
     List<Option> others,
     List<Option> classes,
     List<MeetingArrivals.Row> arrivals,
-    boolean asksFromStart) {
+    boolean asksFromStart,
+    String peopleUrl) {
 
   /**
    * One person.
@@ -109,7 +111,10 @@ public record AttendanceTable(
         !view.isOver(screen.now())
             && view.canDeclareForOthers()
             && screen.agenda().stream()
-                .anyMatch(entry -> entry.number() > 0 && !entry.status().isEmpty()));
+                .anyMatch(entry -> entry.number() > 0 && !entry.status().isEmpty()),
+        view.caller().inBusinessUnit()
+            ? Urls.of("p", view.caller().user().partnership().value(), "people")
+            : "");
   }
 
   private static String role(Roll roll, Candidate candidate) {

@@ -41,7 +41,7 @@ record SetupProgress(
         Framework::agencies),
     ROLES(
         "Check your roles",
-        "The jobs that your policy gives tasks to, such as the designated nurse.",
+        "The jobs that your policy gives tasks to, such as the business manager.",
         "/policy/draft/part?at=posts",
         Framework::posts),
     PANELS(
@@ -91,6 +91,16 @@ record SetupProgress(
         done ? "" : part.hash().hex());
   }
 
+  /** Whether every part was checked and left as it is, so that there is nothing to approve. */
+  private boolean keepsTemplate() {
+    return approval == Status.CANNOT_START
+        && policySteps().stream().noneMatch(SetupStep::isOutstanding);
+  }
+
+  private boolean isSettled() {
+    return approval == Status.COMPLETED || keepsTemplate();
+  }
+
   List<SetupStep> launchSteps() {
     String approverRole =
         (first.approvingPosts().isEmpty() ? first.businessUnitPosts() : first.approvingPosts())
@@ -100,7 +110,7 @@ record SetupProgress(
             "Invite an approver",
             "A second person must approve each version. They must not edit the draft.",
             base + "/people/invite?what=" + Urls.encode(approverRole),
-            approver,
+            keepsTemplate() && approver != Status.COMPLETED ? Status.OPTIONAL : approver,
             ""),
         new SetupStep(
             "Try your policy",
@@ -118,11 +128,12 @@ record SetupProgress(
               case TO_DO -> base + "/policy/draft/proposal";
               default -> base + "/policy/versions";
             },
-            approval,
+            keepsTemplate() ? Status.NOT_NEEDED : approval,
             ""),
         new SetupStep(
             "Invite your members",
-            "Upload or paste a list of people and their roles, once your policy is approved.",
+            "Upload or paste a list of people and their roles."
+                + (isSettled() ? "" : " If you change your policy, have it approved first."),
             base + "/people/import",
             hasMembers ? Status.COMPLETED : Status.TO_DO,
             ""));
@@ -132,7 +143,10 @@ record SetupProgress(
     return List.of(
         new SetupStep(
             "Add a review already under way",
-            "One page for each, with its real dates. Have your policy approved first, because the review will follow it.",
+            "One page for each, with its real dates."
+                + (isSettled()
+                    ? ""
+                    : " If you change your policy, have it approved first, because the review will follow it."),
             base + "/under-way",
             Status.OPTIONAL,
             ""),

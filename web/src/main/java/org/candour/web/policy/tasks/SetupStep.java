@@ -11,6 +11,7 @@ public record SetupStep(String name, String hint, String href, Status status, St
   /** How far a task has come. */
   public enum Status {
     CANNOT_START("Cannot start yet", "grey"),
+    NOT_NEEDED("Not needed", "grey"),
     TO_DO("To do", "blue"),
     OPTIONAL("Optional", "grey"),
     INVITED("Invitation sent", "yellow"),
@@ -35,6 +36,6 @@ public record SetupStep(String name, String hint, String href, Status status, St
   }
 
   boolean isOutstanding() {
-    return status != Status.COMPLETED && status != Status.OPTIONAL;
+    return status != Status.COMPLETED && status != Status.OPTIONAL && status != Status.NOT_NEEDED;
   }
 }

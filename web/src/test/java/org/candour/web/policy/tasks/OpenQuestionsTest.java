@@ -9,6 +9,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.TemplateParameters;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.config.FrameworkReader;
@@ -93,6 +95,21 @@ class OpenQuestionsTest {
             .stream()
             .map(SetupStep::status)
             .toList());
+  }
+
+  @Test
+  void an_unchanged_template_needs_no_approval() {
+    Set<ByteString> all =
+        Stream.of(SetupProgress.Part.values())
+            .map(SetupProgress.Part::hash)
+            .collect(Collectors.toSet());
+    SetupProgress kept = progress(TEMPLATE, Status.CANNOT_START, all);
+
+    assertThat(kept.launchSteps())
+        .extracting(SetupStep::status)
+        .containsExactly(Status.OPTIONAL, Status.OPTIONAL, Status.NOT_NEEDED, Status.TO_DO);
+    assertThat(kept.launchSteps()).noneMatch(step -> step.hint().contains("approved"));
+    assertThat(kept.existingWork()).noneMatch(step -> step.hint().contains("approved"));
   }
 
   @Test
