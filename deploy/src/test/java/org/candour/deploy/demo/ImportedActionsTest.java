@@ -121,6 +121,35 @@ class ImportedActionsTest {
   }
 
   @Test
+  void goes_to_its_named_person_only_if_they_are_of_its_agency() throws Exception {
+    TenantUser owner = ReportingFixture.user("mk-together", "sunil-mehra");
+    var queries = casework.history().queries();
+    String agency =
+        queries.read(owner, request -> request.caller().agencies().iterator().next()).orElseThrow();
+    String name =
+        queries
+            .read(
+                owner, request -> request.data().names().getOrDefault(request.person().value(), ""))
+            .orElseThrow();
+    String review = pastReview("OLD 20");
+    TableFile file =
+        csv(
+            "Review,Action,Owner,Agency,Due date,Status\n"
+                + "OLD 20,Oil the hinges.,%s,%s,1/3/2027,Open\n".formatted(name, agency)
+                + "OLD 20,Sweep the yard.,%s,mkcc,1/3/2027,Open".formatted(name));
+    var importer = casework.history().importer(UNIT, HistoryContents.ACTIONS).orElseThrow();
+
+    assertThat(importer.preview(file, TRACK).toString())
+        .contains("The task goes to " + name, "does not match exactly one person");
+    done(importer.confirm(file, TRACK));
+
+    assertThat(actions("Oil the hinges.").get(0).ownerName()).startsWith(name);
+    assertThat(actions("Oil the hinges.").get(0).inActionLog()).isTrue();
+    assertThat(actions("Sweep the yard.").get(0).action().person()).isEmpty();
+    assertThat(stored(review).items()).allMatch(item -> item.notes().contains(name));
+  }
+
+  @Test
   void stays_history_until_it_is_chosen_and_has_an_owner_and_a_date() throws Exception {
     String review = pastReview("OLD 2");
     done(plan("OLD 2,,Revise the rota.,All agencies,TBC,Open", ImportChoices.NONE, ""));

@@ -28,6 +28,9 @@ import org.candour.engine.people.InvitedPerson;
  * never changes the details of a person who is already known.
  */
 final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>> {
+  /** Ends the message for a row that adds nothing. */
+  static final String UNCHANGED = ", with these roles.";
+
   /** Each role is validated against the whole journal, so the time grows faster than the list. */
   private static final int MAX_ROLES = 100;
 
@@ -115,7 +118,7 @@ final class PeopleRowParser implements ImportTarget.RowParser<List<InvitePerson>
     List<InvitePerson> added =
         listed.stream().filter(role -> !plan.holds(person, role.holding())).toList();
     if (added.isEmpty()) {
-      row.reject("Already " + whereKnown(person) + ", with these roles.");
+      row.reject("Already " + whereKnown(person) + UNCHANGED);
     }
     added.stream()
         .filter(role -> plan.hasEverHeld(person, role.holding()))

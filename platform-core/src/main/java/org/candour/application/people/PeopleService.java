@@ -13,6 +13,7 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.request.CommandContext;
@@ -198,5 +199,10 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     }
     links.send(invitee);
     return Optional.empty();
+  }
+
+  /** Returns whether an import left a row out only because its person already has its roles. */
+  public static boolean isUnchanged(ImportPreview.RowMessage row) {
+    return row.message().endsWith(PeopleRowParser.UNCHANGED);
   }
 }

@@ -22,6 +22,9 @@ public record AttachedFile(
   /** The answer key for the SHA-256 of the file as uploaded, in hex. */
   public static final String HASH = "sha256";
 
+  /** The answer key that marks a file as sent through the public referral form. */
+  public static final String FROM_REFERRER = "sent-by-referrer";
+
   /** Returns a placeholder that reveals only that a file exists. */
   public static AttachedFile withheld() {
     return new AttachedFile("", "", 0, "", Optional.empty());

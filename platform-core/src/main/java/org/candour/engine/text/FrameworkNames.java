@@ -110,6 +110,7 @@ public final class FrameworkNames {
       case ScrutinyRules.VERDICT_ID -> ScrutinyRules.VERDICT.label();
       case ScrutinyRules.POINT_ID -> "Point for the report";
       case AttachedFile.NAME -> "File";
+      case AttachedFile.FROM_REFERRER -> "Sent by the referrer";
       case AttachedFile.HASH -> "SHA-256 of the file";
       default -> Referrer.field(id).map(Field::label).orElse(id);
     };

@@ -43,6 +43,7 @@ public class PeopleImportController extends AbstractController {
       List<InvitationLinkPage> links,
       boolean emailed,
       List<ImportPreview.RowMessage> leftOut,
+      long unchanged,
       String people) {}
 
   @GET
@@ -69,7 +70,10 @@ public class PeopleImportController extends AbstractController {
         new ImportedPage(
             result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
             email.hasServer(),
-            preview.leftOut().stream().filter(row -> isBelowHeadings(row, preview)).toList(),
+            preview.leftOut().stream()
+                .filter(row -> isBelowHeadings(row, preview) && !PeopleService.isUnchanged(row))
+                .toList(),
+            preview.leftOut().stream().filter(PeopleService::isUnchanged).count(),
             PeopleUrls.people(caller)));
   }
 

@@ -165,7 +165,9 @@ class PublicReferralTest {
     assertThat(view.assessment().reviews()).hasSize(1);
     assertThat(notes(view)).contains("Jo Penn", "also a subject");
     assertThat(notes(view).replaceAll("[^z]", "")).hasSize(FieldKind.LONGEST_NARRATIVE);
-    assertThat(files(view)).hasSize(2);
+    assertThat(files(view))
+        .extracting(FileView::by)
+        .containsExactly("the referrer", "the referrer");
     assertThat(desk.mail())
         .filteredOn(mail -> mail.subject().contains("outcome"))
         .hasSize(2)

@@ -26,7 +26,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param of the step it belongs to; empty for the case or meeting as a whole
  * @param name the file name; empty once erased
  * @param hash the SHA-256 in hex; empty once erased
- * @param by the name of the user who attached it
+ * @param by the name of the user who attached it, or words for a public referrer
  * @param unreadable whether the service could not read its text; it can still be downloaded
  * @param earlier the previous versions, newest first
  */
@@ -158,7 +158,9 @@ public record FileView(
         inCase.flatMap(FileAttached::agency),
         text(known, AttachedFile.NAME),
         text(known, AttachedFile.HASH),
-        PersonNames.nameOf(names, known.entry().metadata().by().person()),
+        known.event().answers().containsKey(AttachedFile.FROM_REFERRER)
+            ? "the referrer"
+            : PersonNames.nameOf(names, known.entry().metadata().by().person()),
         known.entry().metadata().recorded(),
         state(row),
         row.filter(FileRow::unreadable).isPresent(),

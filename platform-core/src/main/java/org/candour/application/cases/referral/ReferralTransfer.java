@@ -189,7 +189,9 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                   AttachedFile.NAME,
                   new Value.Text(file.name()),
                   AttachedFile.HASH,
-                  new Value.Text(file.hash())),
+                  new Value.Text(file.hash()),
+                  AttachedFile.FROM_REFERRER,
+                  new Value.YesNo(true)),
               Optional.empty()));
     }
     var now =

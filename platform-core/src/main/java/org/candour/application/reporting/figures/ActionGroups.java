@@ -12,7 +12,7 @@ import org.candour.engine.summary.ReviewSummary;
 public record ActionGroups(
     List<CountedRow> overdue, List<CountedRow> inProgress, List<CountedRow> completed) {
 
-  public static final List<String> LABELS = List.of("Overdue", "In progress", "Completed");
+  public static final List<String> LABELS = List.of("Overdue", "Open, not overdue", "Completed");
 
   /**
    * Groups the actions of reviews that are already taken back to {@code day}. No one reports on an

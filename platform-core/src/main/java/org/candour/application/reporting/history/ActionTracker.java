@@ -32,9 +32,12 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Strictness;
 
 /**
@@ -54,9 +57,10 @@ record ActionTracker(CommandContext context) {
         selected.stream().collect(Collectors.toMap(Selected::item, each -> each, (a, b) -> a));
     Set<Reason> reasons = new LinkedHashSet<>();
     List<PastReview> after = new ArrayList<>();
+    NamedOwners owners = NamedOwners.of(context.request());
     for (PastReview review : reviews) {
       try {
-        after.add(trackIn(review, byItem));
+        after.add(trackIn(review, byItem, owners));
       } catch (RollbackException rollback) {
         if (!(rollback.outcome() instanceof Outcome.Refused<?> refused)) {
           throw rollback;
@@ -70,7 +74,8 @@ record ActionTracker(CommandContext context) {
     return after;
   }
 
-  private PastReview trackIn(PastReview review, Map<String, Selected> selected) {
+  private PastReview trackIn(
+      PastReview review, Map<String, Selected> selected, NamedOwners owners) {
     List<PastItem> actions =
         review.openActions().stream().filter(item -> selected.containsKey(item.id())).toList();
     if (actions.isEmpty()) {
@@ -79,7 +84,7 @@ record ActionTracker(CommandContext context) {
     RequestContext.OpenedCase home =
         context.openCase(
             review.continuedIn().map(LiveCase::reference).orElseGet(() -> actionLog(review)));
-    Entries entries = new Entries(home);
+    Entries entries = new Entries(home, owners);
     for (PastItem action : actions) {
       Optional<String> recommendation =
           review
@@ -129,12 +134,16 @@ record ActionTracker(CommandContext context) {
   /** The entries for one case or matter, and the id that each imported item gets there. */
   private static final class Entries {
     private final RequestContext.OpenedCase home;
+    private final NamedOwners owners;
+    private final Set<PersonId> conflicted;
     private final String review;
     private final List<JournalEvent> events = new ArrayList<>();
     private final Map<String, String> ids = new HashMap<>();
 
-    Entries(RequestContext.OpenedCase home) {
+    Entries(RequestContext.OpenedCase home, NamedOwners owners) {
       this.home = home;
+      this.owners = owners;
+      this.conflicted = AccessRecord.of(Journal.of(home.journal().entries())).excluded().keySet();
       this.review = JournalWriter.newest(home.assessment()).map(ReviewStatus::review).orElse("");
     }
 
@@ -170,6 +179,7 @@ record ActionTracker(CommandContext context) {
                           Reason.input(
                               "due",
                               "Enter a due date for " + ImportRow.quote(item.text()) + ".")));
+      String agency = selected.agency().orElse(progress.agency());
       String id = "action-" + nextNumber(ActionAgreed.class);
       ids.put(item.id(), id);
       events.add(
@@ -178,8 +188,10 @@ record ActionTracker(CommandContext context) {
               review,
               Optional.empty(),
               recommendation,
-              selected.agency().orElse(progress.agency()),
-              Optional.empty(),
+              agency,
+              NamedOwners.nameIn(item.notes())
+                  .flatMap(name -> owners.find(name, agency))
+                  .filter(person -> !conflicted.contains(person)),
               due,
               Map.of(
                   ActionAgreed.TEXT,

@@ -50,11 +50,15 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
   static final String DUE = "due";
   static final String STATUS = "status";
   static final String DONE = "done";
+  static final String PERSON = "named-person";
   static final String EFFECT = "effect";
   static final String CHECKED = "checked";
 
   /** The label of {@link #AGENCY}, under which an owner's own words are kept in the notes. */
   static final String AGENCY_LABEL = "Agency";
+
+  /** The label of {@link #PERSON}, under which the name is kept in the notes. */
+  static final String PERSON_LABEL = "Named person";
 
   /** Returns an enum constant's id as a value. */
   static String code(Enum<?> constant) {
@@ -162,6 +166,11 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
                 "Several agencies, or another",
                 framework.agencies().values().stream()
                     .map(agency -> new ImportOption(agency.id(), agency.name())))),
+        // Shared headings rank no higher here than above, so a lone "Owner" is the agency.
+        column(
+            PERSON,
+            PERSON_LABEL,
+            "named owner, lead officer, responsible person, responsible officer, owner, action owner, lead, responsible, who, by whom"),
         column(
             DUE,
             "Due date",

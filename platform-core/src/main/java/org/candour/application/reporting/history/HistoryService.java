@@ -76,6 +76,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
     return new HistoryTarget(
         contents,
         HistoryNames.of(request),
+        NamedOwners.of(request),
         stored,
         contents == HistoryContents.ACTIONS
             ? PlanHolders.of(visible, cases, LondonTime.dayOf(request.now()))

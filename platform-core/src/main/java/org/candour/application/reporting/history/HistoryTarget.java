@@ -24,6 +24,7 @@ import org.candour.domain.time.LondonTime;
 record HistoryTarget(
     HistoryContents contents,
     HistoryNames names,
+    NamedOwners owners,
     List<PastReview> stored,
     List<PastReview> holders,
     Set<String> cases,

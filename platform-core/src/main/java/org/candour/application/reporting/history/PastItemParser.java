@@ -267,6 +267,7 @@ final class PastItemParser {
               HistoryColumns.CHECKED)
           .forEach(column -> cells.keep(column, row.line(column)));
     }
+    cells.keep(HistoryColumns.PERSON, row.line(HistoryColumns.PERSON));
     String notes = cells.notes("");
     if (row.isRejected()) {
       return Optional.empty();
@@ -305,6 +306,10 @@ final class PastItemParser {
           .noneMatch(earlier -> PastItemMerger.haveSameContent(earlier, action))) {
         save(row, review, old, action).ifPresent(changes::add);
         if (old.tracked().isEmpty() && becomesTask(row, action)) {
+          if (toTrack.isEmpty()) {
+            NamedOwners.nameIn(action.notes())
+                .ifPresent(name -> row.note(recipient(name, action.progress().agency(), review)));
+          }
           toTrack.add(action.id());
           changes.add(HistoryChange.TRACKED);
         }
@@ -350,6 +355,22 @@ final class PastItemParser {
       row.note("A task needs one agency and a due date. You can add what is missing after saving.");
     }
     return progress.status().isOpen() && progress.hasOwnerAndDueDate();
+  }
+
+  /** Says who gets the task for an action that names a person. */
+  private String recipient(String name, String agency, String review) {
+    if (target.owners().find(name, agency).isEmpty()) {
+      return "The task goes to "
+          + names.agency(agency)
+          + ", because "
+          + ImportRow.quote(name)
+          + " does not match exactly one person who has joined from there. The name is kept in the notes.";
+    }
+    return "The task goes to "
+        + name
+        + (merger.review(review).continuedIn().isPresent()
+            ? ", or to their agency if they have a conflict of interest in the case."
+            : ".");
   }
 
   private List<String> actionTexts(HistoryCells cells) {

@@ -17,6 +17,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * An action as shown to a user.
  *
  * @param caller the viewer, with their roles in the partnership
+ * @param inActionLog whether the reference is that of an action log
  * @param inCase whether the viewer has access to the action's case
  * @param owner the name of the responsible agency
  * @param recommendation the text of the recommendation it responds to; empty without case access
@@ -29,6 +30,7 @@ import org.candour.engine.assessment.ActionStatus.State;
 public record ActionView(
     Caller caller,
     String reference,
+    boolean inActionLog,
     boolean inCase,
     ActionStatus action,
     String owner,

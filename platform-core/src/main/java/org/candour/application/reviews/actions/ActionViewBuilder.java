@@ -11,6 +11,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -29,6 +30,11 @@ record ActionViewBuilder(RequestContext request) {
     return new ActionView(
         request.caller(),
         seen.row().reference(),
+        seen.actions()
+            .typeOf(action)
+            .flatMap(ReviewType::matter)
+            .filter(MatterType::holdsMeetingActions)
+            .isPresent(),
         seen.whole(),
         action,
         request.caller().framework().register().agencyName(action.agency()),

@@ -40,10 +40,17 @@ public record BoardOverviewPage(
     return new BoardOverviewPage(
         base,
         query,
-        overview
-            .meeting()
-            .map(meeting -> "For the " + meeting.body() + " on " + LondonTime.format(meeting.day()))
-            .orElse("Waiting for a decision or challenge"),
+        "Waiting for a decision or challenge"
+            + overview
+                .meeting()
+                .map(
+                    meeting ->
+                        " (next meeting: "
+                            + meeting.body()
+                            + ", "
+                            + LondonTime.format(meeting.day())
+                            + ")")
+                .orElse(""),
         overview.waiting(),
         overview.moreWaiting(),
         overview.years().stream()

@@ -94,6 +94,7 @@ class ActionPagesTest {
     return new ActionView(
         view.caller(),
         view.reference(),
+        false,
         true,
         view.assessment().plan().actions().get(0),
         "The police",
