@@ -55,7 +55,8 @@ class InvitationIT extends BrowserTest {
   }
 
   private static String linkIn(MimeMessage mail) throws Exception {
-    assertEquals("Set up your account with MK Together", mail.getSubject());
+    // The police owe a return in the demo, so the invitation is that request.
+    assertTrue(mail.getSubject().startsWith("Action needed by "), mail.getSubject());
     String text = ((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString();
     assertTrue(text.startsWith("Dear Jo") && text.contains("Grace"), text);
     Matcher link = Pattern.compile("http://\\S+/join/\\S+").matcher(text);
@@ -103,7 +104,7 @@ class InvitationIT extends BrowserTest {
     signsIn(jos, "Jo Hartley");
     jo.press("I am Jo Hartley");
     jo.assertShows("Your account is ready");
-    jo.assertShows("Detective Inspector, Thames Valley Police");
+    jo.assertShows("Send your agency");
     assertAccessible(jos);
     screenshot(jos, "joined");
     jo.open("/work");
