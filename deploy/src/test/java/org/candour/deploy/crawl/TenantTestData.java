@@ -176,7 +176,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         "%s/reviews/review-1/steps/%s/returns/%s/changes"
             .formatted(aCase, values.of("/return", "step"), values.of("/return", "agency")),
         "{'do': 'propose-colleague', 'contact': {'name': 'Sam Reed', 'address': 'sam@example.org'}}");
-    JsonNode proposal = last(get(unit, aCase + "/journal").path("entries"), "colleague-proposed");
+    JsonNode proposal = last(journal(unit, aCase), "colleague-proposed");
     Map<String, String> all = new HashMap<>(values.byName());
     all.put("{agency}/proposals:place", proposal.path("place").asText());
     return new TenantTestData(unit, partnership, new CrawlValues(all), marks).withCurrentEtags();
@@ -208,7 +208,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     JsonNode arrival = last(seen.path("history"), "arrived");
     Map<String, String> all = new HashMap<>();
     aDuty(unit, base, all);
-    laterStages(unit, base, all);
+    laterStages(unit, base, story, all);
     aDraft(unit, base, all);
     aSandbox(unit, base, all);
     anAddress(unit, story, base, all);
@@ -920,8 +920,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("getAudit:reference", last(audit));
   }
 
-  /** Finds, in the demo's cases, a decision that has a proof, a reviewer and two releases. */
-  private static void laterStages(CrawlUser unit, String base, Map<String, String> all) {
+  /**
+   * Finds, in the demo's cases, a decision that has a proof, a return, a reviewer and two releases.
+   */
+  private static void laterStages(
+      CrawlUser unit, String base, SetupScript story, Map<String, String> all) {
     for (JsonNode caseRow : get(unit, base + "/cases").path("cases")) {
       String reference = caseRow.path("reference").asText();
       JsonNode entries = journal(unit, base + "/cases/" + reference);
@@ -930,6 +933,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         all.put("Commission:reference", reference);
       }
       aRelease(reference, entries, all);
+      aSentReturn(reference, entries, story.returnStep(), all);
       if (!last(entries, "contact-made").isMissingNode()) { // a letter needs a review under way
         all.put("getContactLetter:reference", reference);
         all.put("{member}/letters:reference", reference);
@@ -944,10 +948,23 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     }
   }
 
+  /** Only a return that has been sent can be downloaded. */
+  private static void aSentReturn(
+      String reference, JsonNode entries, String step, Map<String, String> all) {
+    for (JsonNode entry : entries) {
+      if (entry.path("kind").asText().equals("step-done")
+          && entry.at("/what/step").asText().equals(step)) {
+        all.put("{agency}/download:reference", reference);
+        all.put("{agency}/download:agency", entry.at("/what/agency").asText());
+        return;
+      }
+    }
+  }
+
   /** Names the newest API version, because the first has no codes for later kinds of entry. */
   private static JsonNode journal(CrawlUser unit, String aCase) {
     Map<String, String> version =
-        Map.of(ApiVersionFallbacks.HEADER, ApiVersionFallbacks.DECEMBER_26.toString());
+        Map.of(ApiVersionFallbacks.HEADER, ApiVersionFallbacks.DECEMBER_30.toString());
     return sent(unit, new CrawlRequest("", "GET", aCase + "/journal", "", "", version))
         .path("entries");
   }
