@@ -26,6 +26,9 @@ public record FrameworkHistory(
     Optional<Instant> agencyWideUntil,
     List<Framework> withdrawn,
     Optional<LocalDate> goLive) {
+  /** A date further before go-live than this is a typing error. */
+  private static final int YEARS_COVERED = 20;
+
   public FrameworkHistory {
     versions =
         Mergers.inferred(
@@ -68,7 +71,12 @@ public record FrameworkHistory(
 
   /** Returns the version in force on a day or, before the first, the one adopted at go-live. */
   public Optional<Framework> on(LocalDate day) {
-    return latestBy(day).or(() -> goLive.flatMap(this::latestBy));
+    return latestBy(day)
+        .or(
+            () ->
+                goLive
+                    .filter(live -> day.isAfter(live.minusYears(YEARS_COVERED)))
+                    .flatMap(this::latestBy));
   }
 
   /** Returns the day since which every version up to a day has required a body to meet. */
