@@ -79,7 +79,7 @@ class NewPartnershipIT extends BrowserTest {
     assertAccessible(jos);
     screenshot(jos, "new-partnership-tasks");
 
-    jos.locator("main a:has-text('Refer your first case')").click();
+    jos.locator("main a:has-text('Refer a case')").click();
     jos.locator("main a[href*='/refer/rapid-review']").first().click();
     Map.of("agency", "council", "fact-abuse", "suspected", "fact-died", "yes")
         .forEach(

@@ -78,6 +78,9 @@ public record RsvpPanel(
   }
 
   private static String summary(List<Invitee> invitees) {
+    if (invitees.isEmpty()) {
+      return "No members can attend yet. Invited members count once they accept: see the People page.";
+    }
     long noReply = invitees.stream().filter(invitee -> invitee.reply().isEmpty()).count();
     long apologies = invitees.stream().filter(Invitee::apologises).count();
     return (invitees.size() - noReply - apologies)
