@@ -63,6 +63,9 @@ class AttacksIT extends AbstractHttpTestCase {
     assertTrue(forms.size() >= 15, forms::toString);
     for (DiscoveredRoutes.Route form : forms) {
       String path = form.with(anything());
+      if (path.startsWith("/public/")) {
+        continue; // the public referral form acts with nobody's authority, so it has no token
+      }
       // A survey uses no cookie: the secret in its link is its token, and this one is wrong.
       int refused = path.startsWith("/survey/") ? 410 : 403;
       for (String body : TestScope.WHOLE ? WRONG_TOKENS : WRONG_TOKENS.subList(0, 1)) {
@@ -98,6 +101,7 @@ class AttacksIT extends AbstractHttpTestCase {
 
   private static Map<String, String> anything() {
     Map<String, String> parts = new HashMap<>();
+    parts.put("referral", "R-0000-0000");
     for (String part :
         List.of(
             "reference",

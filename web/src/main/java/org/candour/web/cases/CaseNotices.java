@@ -58,7 +58,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
                             + Sentence.capitalise(due.responsiblePartyName())))
         .distinct()
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
-    if (view.caller().inBusinessUnit() && lacksMembers()) {
+    if (view.caller().canManageAccounts() && lacksMembers()) {
       notices.add(
           Link.to(
               "Invited members count once they accept. Check who is waiting on the People page",

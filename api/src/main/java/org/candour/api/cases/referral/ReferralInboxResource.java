@@ -47,8 +47,7 @@ public class ReferralInboxResource extends AbstractResource {
           Map.of(
               "accept", ReferralInboxResource::accept,
               "add-to-case",
-                  (referral, json) ->
-                      new PublicReferralCommand.AddReferralToCase(referral, json.text("case")),
+                  (id, json) -> new PublicReferralCommand.AddReferral(id, json.text("case")),
               "decline",
                   (referral, json) ->
                       new PublicReferralCommand.DeclineReferral(referral, json.narrative("reason")),

@@ -38,7 +38,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
-import org.candour.application.common.command.PublicReferralCommand.AddReferralToCase;
+import org.candour.application.common.command.PublicReferralCommand.AddReferral;
 import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
 import org.candour.application.common.command.PublicReferralCommand.EraseReferral;
 import org.candour.application.common.command.PublicReferralCommand.HoldReferral;
@@ -157,10 +157,9 @@ class PublicReferralTest {
     assertThat(html(desk.flow(second).check())).contains("Check your answers").isEqualTo(checkPage);
     String referral = done(desk.send(second, file("More.txt", "More."))).reference();
 
-    assertThat(refusal(desk.execute("mo", new AddReferralToCase(referral, "X-1"))))
+    assertThat(refusal(desk.execute("mo", new AddReferral(referral, "X-1"))))
         .contains("a case that you can open");
-    CaseView view =
-        desk.caseOf(desk.execute("mo", new AddReferralToCase(referral, first.reference())));
+    CaseView view = desk.caseOf(desk.execute("mo", new AddReferral(referral, first.reference())));
 
     assertThat(view.assessment().reviews()).hasSize(1);
     assertThat(notes(view)).contains("Jo Penn", "also a subject");

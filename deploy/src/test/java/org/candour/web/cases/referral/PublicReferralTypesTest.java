@@ -14,10 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PublicReferralTypesTest {
   @ParameterizedTest
   @CsvSource({
-    "dudley, child-rapid-review safeguarding-adult-review death-in-care",
+    "dudley, child-rapid-review safeguarding-adult-review single-agency-review death-in-care",
     "kent, rapid-review practice-review death-in-care",
     "stockport, case-referral",
-    "mk-together, child-rapid-review adult-rapid-review domestic-homicide-rapid-review learning-exercise child-death-review death-in-care",
+    "mk-together, child-rapid-review adult-rapid-review domestic-homicide-rapid-review learning-exercise single-agency-learning child-death-review death-in-care",
     "children, rapid-review death-notice",
     "children-and-adults, rapid-review adult-review domestic-abuse-review death-notice"
   })

@@ -101,7 +101,7 @@ final class PublicReferralHandler {
     append(new PublicReferralEvent.PublicReferralHandled(reference, Handling.ACCEPTED, Map.of()));
     var transfer = new ReferralTransfer(context, view.item(), view.sent().orElseThrow());
     String caseId =
-        command instanceof PublicReferralCommand.AddReferralToCase add
+        command instanceof PublicReferralCommand.AddReferral add
             ? transfer.toExistingCase(add.caseReference())
             : transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
     referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));

@@ -36,9 +36,9 @@ public sealed interface PublicReferralCommand extends Command {
   record AcceptReferral(String referral, Optional<String> agency) implements OnReferral {}
 
   /** Adds the referral to a case as a shared note, with its files. */
-  @Stored("AddReferralToCase")
+  @Stored("AddReferral")
   @CommandLabel("Add a public referral to a case")
-  record AddReferralToCase(String referral, String caseReference) implements OnReferral {}
+  record AddReferral(String referral, String caseReference) implements OnReferral {}
 
   /** Declines the referral, which is kept for the scrutineer. */
   @Stored("DeclineReferral")

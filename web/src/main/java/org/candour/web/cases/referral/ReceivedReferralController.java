@@ -97,7 +97,7 @@ public class ReceivedReferralController extends AbstractController {
   private PublicReferralCommand.OnReferral command(FormData data) {
     return switch (ACTION.get(data)) {
       case "accept" -> new PublicReferralCommand.AcceptReferral(referral, AGENCY.find(data));
-      case "add" -> new PublicReferralCommand.AddReferralToCase(referral, CASE.get(data));
+      case "add" -> new PublicReferralCommand.AddReferral(referral, CASE.get(data));
       case "decline" -> new PublicReferralCommand.DeclineReferral(referral, REASON.get(data));
       case "erase" -> new PublicReferralCommand.EraseReferral(referral, REASON.get(data));
       default ->

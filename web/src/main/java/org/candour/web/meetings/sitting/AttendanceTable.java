@@ -112,7 +112,7 @@ public record AttendanceTable(
             && view.canDeclareForOthers()
             && screen.agenda().stream()
                 .anyMatch(entry -> entry.number() > 0 && !entry.status().isEmpty()),
-        view.caller().inBusinessUnit()
+        view.caller().canManageAccounts()
             ? Urls.of("p", view.caller().user().partnership().value(), "people")
             : "");
   }

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsPageTest {
   @ParameterizedTest
   @CsvSource({
-    "BUSINESS_UNIT, people policy tasks calendar history retention subject-access callbacks",
-    "SCRUTINEER, people policy calendar history",
+    "BUSINESS_UNIT, people policy tasks calendar history referrals retention subject-access callbacks",
+    "SCRUTINEER, people policy calendar history referrals",
     "MEMBER, people policy calendar"
   })
   void lists_only_what_the_user_can_open(PrimaryRole role, String pages) {
