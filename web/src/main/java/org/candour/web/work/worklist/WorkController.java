@@ -19,6 +19,7 @@ import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.worklist.ListService;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -40,9 +41,10 @@ public class WorkController extends AbstractController {
   public Response show(
       @QueryParam("whose") @DefaultValue("") String whose,
       @QueryParam("due") @DefaultValue("") String due,
-      @QueryParam("page") @DefaultValue("0") int page) {
+      @QueryParam("page") @DefaultValue("0") int page,
+      @QueryParam("done") @DefaultValue("") String done) {
     if (whose.isEmpty() && due.isEmpty() && page == 0) {
-      return home(user());
+      return home(user(), done);
     }
     return tasks(
         caller(),
@@ -50,13 +52,15 @@ public class WorkController extends AbstractController {
         Math.max(1, page));
   }
 
-  private Response home(TenantUser user) {
+  private Response home(TenantUser user, String done) {
     HomeService.WithAttention home =
         homeService.viewWithAttention(user).orElseThrow(NotFoundException::new);
     HomeView view = home.view();
     HomePage page =
         HomePage.of(view, attention.all(view.caller(), view.pending(), home.attention()));
-    Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
+    Page frame =
+        Page.of(view.caller(), MenuSection.WORK, page.title())
+            .withBanner(FlashMessage.textFor(done));
     return view.caller().role() == PrimaryRole.REVIEWER
         ? PageResponses.show(
             page.template(),
