@@ -159,7 +159,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .flatMap(known -> known.isOutside() ? first(document) : named(known, document));
   }
 
-  /** A sign-off outside the service names no version. It stands for the first to be attached. */
+  /** A sign-off made outside the service applies to the first version that is attached. */
   private Optional<DocumentVersion> first(String document) {
     return versions(document, Optional.empty()).stream()
         .findFirst()
