@@ -17,7 +17,8 @@ public record GeneratedPaper(
     List<Passage> passages,
     String fileName,
     Optional<Letterhead> letterhead,
-    List<String> addressBlock) {
+    List<String> addressBlock,
+    Optional<ReportStyle> style) {
 
   public GeneratedPaper {
     passages = List.copyOf(passages);
@@ -27,6 +28,22 @@ public record GeneratedPaper(
   /** Creates a paper without a letterhead, whose file is named after its heading. */
   public GeneratedPaper(String title, String marking, List<Passage> passages) {
     this(title, marking, passages, title, Optional.empty(), List.of());
+  }
+
+  /** Creates a paper in the plain style. */
+  public GeneratedPaper(
+      String title,
+      String marking,
+      List<Passage> passages,
+      String fileName,
+      Optional<Letterhead> letterhead,
+      List<String> addressBlock) {
+    this(title, marking, passages, fileName, letterhead, addressBlock, Optional.empty());
+  }
+
+  public GeneratedPaper styled(ReportStyle report) {
+    return new GeneratedPaper(
+        title, marking, passages, fileName, letterhead, addressBlock, Optional.of(report));
   }
 
   /** Whether it is laid out as a letter, whose heading is a subject line. */

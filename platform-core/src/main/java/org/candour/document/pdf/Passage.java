@@ -18,6 +18,50 @@ public sealed interface Passage {
 
   record Heading(String text) implements Passage {}
 
+  /**
+   * The title of a main part of a report, above its headings. Numbered ones are in the contents.
+   */
+  record Chapter(String text, boolean numbered) implements Passage {}
+
+  /** The list of a report's numbered chapters, with their pages. */
+  record Contents() implements Passage {}
+
+  /** An opening paragraph, in larger type. */
+  record Lead(String text) implements Passage {}
+
+  /** Small print, such as how a figure is counted. */
+  record Note(String text) implements Passage {}
+
+  /** A paragraph whose first words are bold. Any space or comma between them is in {@code rest}. */
+  record RunIn(String bold, String rest) implements Passage {}
+
+  /** A row of headline figures. */
+  record KeyFigures(List<Figure> figures) implements Passage {
+    public KeyFigures {
+      figures = List.copyOf(figures);
+    }
+
+    /** Such as "9 of 11" and "decisions were on time". */
+    public record Figure(String value, String caption) {}
+  }
+
+  /** A shaded box of paragraphs and lists. Its title, and the detail beside that, may be empty. */
+  record Panel(String title, String detail, List<Passage> passages) implements Passage {
+    public Panel {
+      passages = List.copyOf(passages);
+    }
+  }
+
+  /** A bar chart whose labels and numbers are text, so that it needs no table beside it. */
+  record Bars(String name, List<Bar> bars) implements Passage {
+    public Bars {
+      bars = List.copyOf(bars);
+    }
+
+    /** One bar, followed by {@code text}. A withheld number has no length. */
+    public record Bar(String label, long length, String text, boolean emphasised) {}
+  }
+
   /** A bulleted list. */
   record Points(List<String> texts) implements Passage {
     public Points {
@@ -49,8 +93,15 @@ public sealed interface Passage {
     }
   }
 
-  /** A table. Each row has its own page number. */
-  record Table(String name, List<String> heads, List<List<String>> rows) implements Passage {
+  /**
+   * A table, whose last row is a total if it is {@code totalled}. Each row has its own page number.
+   */
+  record Table(String name, List<String> heads, List<List<String>> rows, boolean totalled)
+      implements Passage {
+    public Table(String name, List<String> heads, List<List<String>> rows) {
+      this(name, heads, rows, false);
+    }
+
     public Table {
       heads = List.copyOf(heads);
       rows = rows.stream().map(List::copyOf).toList();

@@ -1,0 +1,101 @@
+package org.candour.application.reporting.figures;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * Counts each {@link Measure} for a period. Every page, paper and endpoint takes its totals from
+ * here, and they do not depend on the reader: ask {@link ReviewSummaries} before showing a row.
+ *
+ * @param day the period's last day, or today if that is earlier
+ * @param records the reviews and matters as they were on that day
+ */
+public record Figures(
+    FullReviews fullReviews, ReportPeriod period, LocalDate day, List<ReviewSummary> records) {
+
+  public static Figures of(Framework framework, ReviewSummaries summaries, ReportPeriod period) {
+    ReviewSummaries atEnd = summaries.asAt(period.last());
+    return new Figures(new FullReviews(framework), period, atEnd.day(), atEnd.includingConflicts());
+  }
+
+  /** Returns the figures for some of the records, such as those of one type. */
+  public Figures only(Predicate<ReviewSummary> wanted) {
+    return new Figures(fullReviews, period, day, records.stream().filter(wanted).toList());
+  }
+
+  public int count(Measure measure) {
+    return rows(measure).size();
+  }
+
+  /** Returns what a measure counts. */
+  public List<CountedRow> rows(Measure measure) {
+    return switch (measure) {
+      case REFERRALS -> dated(review -> Optional.of(review.received()));
+      case CLOSED -> dated(ReviewSummary::ended);
+      case OPEN -> atEnd(ReviewSummary::isRunning);
+      case DECISIONS ->
+          dated(review -> review.decision().map(made -> made.day().orElse(review.received())));
+      case ON_TIME -> dated(Figures::limitMetOn);
+      case LATE -> dated(this::limitMissedOn);
+      case REVIEWS_UNDER_WAY -> full().atEnd(review -> FullReviews.concluded(review).isEmpty());
+      case REVIEWS_CONCLUDED -> full().dated(FullReviews::concluded);
+      case REVIEWS_PUBLISHED -> full().dated(ReviewSummary::published);
+      case ACTIONS_COMPLETED -> actions().completed();
+      case ACTIONS_OPEN -> actions().inProgress();
+      case ACTIONS_OVERDUE -> actions().overdue();
+      case IMPACT_CHECKED ->
+          CountedRow.actions(
+              records,
+              action ->
+                  action.effect().map(ActionSummary.Effect::checked).filter(period::contains));
+    };
+  }
+
+  public ActionGroups actions() {
+    return ActionGroups.of(records, period, day);
+  }
+
+  public List<ReviewSummary> reviews() {
+    return records.stream().filter(ReviewSummary::countsAsReview).toList();
+  }
+
+  private Figures full() {
+    return only(
+        review ->
+            fullReviews.isStatutory(review) || fullReviews.isStatutoryOrDiscretionary(review));
+  }
+
+  private static Optional<LocalDate> limitMetOn(ReviewSummary review) {
+    return review
+        .limit()
+        .filter(limit -> limit.onTime().orElse(false))
+        .flatMap(FirstLimit::met)
+        .map(FirstLimit.Met::day);
+  }
+
+  /** A limit is missed once, on the day after it, however much later the work is done. */
+  private Optional<LocalDate> limitMissedOn(ReviewSummary review) {
+    return review
+        .limit()
+        .filter(
+            limit -> !limit.onTime().orElse(true) || (review.isRunning() && limit.isOverdue(day)))
+        .map(limit -> limit.due().plusDays(1));
+  }
+
+  private List<CountedRow> atEnd(Predicate<ReviewSummary> state) {
+    return only(state).dated(review -> Optional.of(day));
+  }
+
+  private List<CountedRow> dated(Function<ReviewSummary, Optional<LocalDate>> date) {
+    return CountedRow.dated(reviews(), period, date);
+  }
+}
