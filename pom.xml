@@ -780,6 +780,22 @@
       </properties>
     </profile>
     <profile>
+      <!-- deploy/maven-for-compiling reads these jars' paths -->
+      <id>error-prone-classpath</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- an external database server is shared by all forks -->
       <id>named-server</id>
       <activation>

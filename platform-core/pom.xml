@@ -13,6 +13,12 @@
   <artifactId>platform-core</artifactId>
   <name>Candour: domain, rules engine and persistence</name>
 
+  <properties>
+    <!-- deploy/test runs this module's tests first, while the others compile -->
+    <core.tests.skip>false</core.tests.skip>
+    <skipTests>${core.tests.skip}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>jakarta.platform</groupId>
