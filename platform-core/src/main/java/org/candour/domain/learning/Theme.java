@@ -17,6 +17,14 @@ public record Theme(
     return countsAs.orElse(id);
   }
 
+  /**
+   * Whether it says something about the person, such as the type of harm. A partnership's own theme
+   * does, unless it counts as a default theme about practice.
+   */
+  public boolean describesPeople() {
+    return !Themes.isAboutPractice(this);
+  }
+
   Theme asRetired() {
     return new Theme(id, name, true, false, countsAs);
   }

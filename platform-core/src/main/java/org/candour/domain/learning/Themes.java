@@ -17,48 +17,58 @@ public final class Themes {
   /** The most themes that one finding, recommendation or publication can have. */
   public static final int MAX_CHOSEN = 10;
 
+  private static final List<Theme> PRACTICE =
+      List.of(
+          standard("persons-voice", "The person’s voice"),
+          standard("assessing-risk", "Assessing risk"),
+          standard("recognising-harm", "Recognising harm"),
+          standard("professional-curiosity", "Professional curiosity"),
+          standard("information-sharing", "Information sharing"),
+          standard("coordination", "Coordinating the case"),
+          standard("thresholds", "Referrals and thresholds"),
+          standard("escalation", "Challenge and escalation"),
+          standard("mental-capacity", "Mental capacity and legal knowledge"),
+          standard("engagement", "When people do not engage"),
+          standard("whole-family", "The whole family and carers"),
+          standard("identity", "Identity and racism"),
+          standard("transitions", "Moves and transitions"),
+          standard("discharge", "Discharge"),
+          standard("recording", "Recording"),
+          standard("supervision", "Supervision"),
+          standard("training", "Training"),
+          standard("workload", "Workload"),
+          standard("policies", "Policies and procedures"),
+          standard("commissioning", "Commissioning"));
+
+  private static final List<Theme> HARM_AND_AGE =
+      List.of(
+          standard("neglect", "Neglect"),
+          standard("self-neglect", "Self-neglect"),
+          standard("physical-abuse", "Physical abuse"),
+          standard("emotional-abuse", "Emotional or psychological abuse"),
+          standard("sexual-abuse", "Sexual abuse"),
+          standard("domestic-abuse", "Domestic abuse"),
+          standard("financial-abuse", "Financial abuse"),
+          standard("organisational-abuse", "Organisational abuse"),
+          standard("discriminatory-abuse", "Discriminatory abuse"),
+          standard("exploitation", "Exploitation"),
+          standard("modern-slavery", "Modern slavery"),
+          standard("harm-outside-the-home", "Harm outside the home"),
+          standard("babies", "Babies"));
+
   /** Stored records refer to these ids, so none may be changed or removed. */
   public static final Themes DEFAULT =
-      new Themes(
-          List.of(
-              standard("persons-voice", "The person’s voice"),
-              standard("assessing-risk", "Assessing risk"),
-              standard("recognising-harm", "Recognising harm"),
-              standard("professional-curiosity", "Professional curiosity"),
-              standard("information-sharing", "Information sharing"),
-              standard("coordination", "Coordinating the case"),
-              standard("thresholds", "Referrals and thresholds"),
-              standard("escalation", "Challenge and escalation"),
-              standard("mental-capacity", "Mental capacity and legal knowledge"),
-              standard("engagement", "When people do not engage"),
-              standard("whole-family", "The whole family and carers"),
-              standard("identity", "Identity and racism"),
-              standard("transitions", "Moves and transitions"),
-              standard("discharge", "Discharge"),
-              standard("recording", "Recording"),
-              standard("supervision", "Supervision"),
-              standard("training", "Training"),
-              standard("workload", "Workload"),
-              standard("policies", "Policies and procedures"),
-              standard("commissioning", "Commissioning"),
-              standard("neglect", "Neglect"),
-              standard("self-neglect", "Self-neglect"),
-              standard("physical-abuse", "Physical abuse"),
-              standard("emotional-abuse", "Emotional or psychological abuse"),
-              standard("sexual-abuse", "Sexual abuse"),
-              standard("domestic-abuse", "Domestic abuse"),
-              standard("financial-abuse", "Financial abuse"),
-              standard("organisational-abuse", "Organisational abuse"),
-              standard("discriminatory-abuse", "Discriminatory abuse"),
-              standard("exploitation", "Exploitation"),
-              standard("modern-slavery", "Modern slavery"),
-              standard("harm-outside-the-home", "Harm outside the home"),
-              standard("babies", "Babies")));
+      new Themes(Stream.concat(PRACTICE.stream(), HARM_AND_AGE.stream()).toList());
 
   private final Map<String, Theme> byId = new LinkedHashMap<>();
 
   private Themes(List<Theme> themes) {
     themes.forEach(theme -> byId.put(theme.id(), theme));
+  }
+
+  static boolean isAboutPractice(Theme theme) {
+    return PRACTICE.stream().map(Theme::id).anyMatch(theme.comparedAs()::equals)
+        && HARM_AND_AGE.stream().map(Theme::id).noneMatch(theme.id()::equals);
   }
 
   private static Theme standard(String id, String name) {

@@ -31,6 +31,10 @@ public enum Measure {
       "Impact checked",
       "Completed actions count by the latest check of their impact in the period.");
 
+  /** Stands in for figures that would tell a scrutineer the outcome of a case in a blind sample. */
+  public static final String HIDDEN_WHILE_BLIND =
+      "Figures about outcomes are hidden until you have revealed every case in your blind sample.";
+
   private final String label;
   private final String definition;
 
@@ -45,5 +49,10 @@ public enum Measure {
 
   public String definition() {
     return definition;
+  }
+
+  /** Whether a referral is counted only if it had a certain outcome. */
+  public boolean revealsOutcome() {
+    return this == REVIEWS_UNDER_WAY || this == REVIEWS_CONCLUDED || this == REVIEWS_PUBLISHED;
   }
 }

@@ -2,6 +2,7 @@ package org.candour.application.reporting.figures;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.learning.FindingRow;
 import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.domain.learning.Theme;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
@@ -49,6 +51,25 @@ public final class ThemeIndex {
             uses.computeIfAbsent(
                     new SummaryRepository.ReviewKey(subject, review), key -> new ArrayList<>())
                 .add(new Use(id, day)));
+  }
+
+  /** Returns the reviews that found each theme in a period, in the order of the themes' names. */
+  public Map<Theme, List<CountedRow>> byTheme(ReportPeriod period, List<ReviewSummary> reviews) {
+    Map<Theme, List<CountedRow>> found =
+        new TreeMap<>(Comparator.comparing(Theme::name).thenComparing(Theme::id));
+    for (ReviewSummary review : reviews) {
+      Set<String> seen = new HashSet<>();
+      for (Use use :
+          uses.getOrDefault(
+              new SummaryRepository.ReviewKey(review.subject(), review.review()), List.of())) {
+        if (period.contains(use.day()) && seen.add(use.theme())) {
+          found
+              .computeIfAbsent(themes.get(use.theme()), theme -> new ArrayList<>())
+              .add(new CountedRow(review, use.day()));
+        }
+      }
+    }
+    return found;
   }
 
   /** Returns the reviews that found each theme in a period, by the theme's present name. */

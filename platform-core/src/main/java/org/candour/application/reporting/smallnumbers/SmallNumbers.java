@@ -1,11 +1,18 @@
 package org.candour.application.reporting.smallnumbers;
 
+import java.util.Collection;
 import java.util.List;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.form.Field;
+import org.candour.domain.learning.Theme;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.summary.ReviewSummary;
 
 /**
- * The small-number rule. A reader who may open every counted case sees exact numbers. For anyone
- * else, and in anything released, counts from 1 to 4 are withheld, with enough other counts that
- * subtraction does not recover them.
+ * The small-number rule, for counts that describe people: age, sex, ethnicity and type of harm.
+ * Counts from 1 to 4 are withheld in public copies ({@link #PROTECTED}) and from readers who may
+ * not open the cases ({@link #forReader}). Decisions, timeliness, actions and money never pass
+ * through it.
  */
 public enum SmallNumbers {
   EXACT,
@@ -20,6 +27,24 @@ public enum SmallNumbers {
 
   public static SmallNumbers of(boolean opensEveryCase) {
     return opensEveryCase ? EXACT : PROTECTED;
+  }
+
+  /** Returns the rule for a reader of figures about these cases. */
+  public static SmallNumbers forReader(ReviewSummaries summaries, Collection<ReviewSummary> cases) {
+    return cases.stream().allMatch(summaries::canSee) ? EXACT : PROTECTED;
+  }
+
+  /** Returns the rule for the number of reviews that found a theme. */
+  public SmallNumbers forTheme(Theme theme) {
+    return theme.describesPeople() ? this : EXACT;
+  }
+
+  /**
+   * Returns the rule for the answers to a coded question. Any answer in a case describes its
+   * subject, whatever the policy says; one in a matter does if it is marked as personal.
+   */
+  public SmallNumbers forAnswers(ReviewType askedIn, Field question) {
+    return askedIn.isMatter() && !question.personal() ? EXACT : this;
   }
 
   /** Returns a count that is not part of any total that the reader sees. */

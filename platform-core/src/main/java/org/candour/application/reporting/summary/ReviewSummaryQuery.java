@@ -49,6 +49,17 @@ public record ReviewSummaryQuery(RequestContext request) {
         row -> !row.received().isBefore(first) && !row.received().isAfter(last));
   }
 
+  /**
+   * Whether the caller has yet to reveal a case in a blind sample. Totals include that case, so
+   * show them no breakdown by outcome and no count of full reviews: they could subtract the rest.
+   */
+  public boolean isAuditingBlind() {
+    return request.caller().scrutinises()
+        && request.tx().parties().casesExcluding(request.partnership(), request.person()).stream()
+            .map(id -> request.data().cases().load(id, request.now()).caseFile())
+            .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
+  }
+
   private ReviewSummaries read(
       Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
     Map<String, CaseSummary> cases = new HashMap<>(stored);
