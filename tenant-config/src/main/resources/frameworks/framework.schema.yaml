@@ -5384,6 +5384,20 @@ $defs:
         description: The id of the document that is attached when the report is sent for approval.
         $ref: '#/$defs/text'
         examples: [period-report]
+      strapline:
+        title: Sentence on the cover
+        description: Printed below the title of a yearly report.
+        $ref: '#/$defs/text'
+        examples: [How we worked together to safeguard children]
+      parts:
+        title: Parts
+        description: The numbered parts in order, by id. Without them, a yearly report groups its headings by what they show.
+        type: object
+        propertyNames:
+          $ref: '#/$defs/id'
+        additionalProperties:
+          $ref: '#/$defs/period report part'
+        examples: ['{ adults: { name: Adults } }']
       counts:
         title: Which reviews do its figures cover?
         x-names: [reviews]
@@ -5406,7 +5420,32 @@ $defs:
   period report listing:
     description: A table that is worked out from the partnership’s records.
     enum: [referrals, decisions, timeliness, themes, actions, impact, costs, concluded reviews, open reviews, action taken,
-      recommendations not acted on, overdue actions, earlier actions, attendance, training, audits]
+      recommendations not acted on, overdue actions, intended actions, earlier actions, attendance, training, audits]
+
+  period report part:
+    title: A part of a report on a period
+    description: A numbered group of headings, which is listed in the contents.
+    type: object
+    properties:
+      name:
+        title: Title
+        x-first: true
+        description: The title, without its number.
+        $ref: '#/$defs/text'
+        examples: [Actions and money]
+      introduction:
+        title: Opening sentence
+        x-first: true
+        description: Printed below the title.
+        $ref: '#/$defs/text'
+        examples: [We hold reviews to improve practice.]
+      about:
+        title: Who are its reviews about?
+        description: Used in the opening summary, as in “2 about children”.
+        $ref: '#/$defs/text'
+        examples: [children]
+    required: [name]
+    unevaluatedProperties: false
 
   period report section:
     title: A heading of a report on a period
@@ -5419,6 +5458,12 @@ $defs:
         description: The heading, without its number.
         $ref: '#/$defs/text'
         examples: [Reviews concluded in the year]
+      part:
+        title: Which part is it in?
+        x-first: true
+        description: The id of one of the report’s parts. If there are parts, a heading without one is in the opening summary.
+        $ref: '#/$defs/text'
+        examples: [adults]
       hint:
         title: Guidance for the author
         x-first: true
@@ -5449,7 +5494,7 @@ $defs:
       registers:
         title: Which registers does it list?
         x-names: [reviews]
-        description: The types of matter that are listed, if they were open during the period.
+        description: The types of matter that are listed. A yearly report lists only what was approved for that year.
         $ref: '#/$defs/texts'
         examples: ['[risk]']
       written by:

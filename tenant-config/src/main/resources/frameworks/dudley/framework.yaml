@@ -2180,29 +2180,38 @@ reviews:
       for each: year
       year begins: April
       document: period-report
-      counts: [child-rapid-review, safeguarding-adult-review]
+      strapline: How we worked together to safeguard children and adults, and what we learnt
+      parts:
+        work: { name: Our priorities and partners }
+        children: { name: "Children: reviews and learning", about: children, introduction: "When a child dies or is seriously harmed, and abuse or neglect is known or suspected, we look at what can be learnt." }
+        adults: { name: "Adults: reviews and learning", about: adults, introduction: "When an adult with care and support needs dies or is seriously harmed through abuse or neglect, we ask whether agencies could have worked together better." }
+        actions: { name: Actions and money }
+        listening: { name: "Families' views, audits and training" }
       sections:
-        partners: { name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
-        scrutiny-themes: { name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
-        effect: { name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: [impact, training] }
-        little-progress: { name: Priorities with little progress, hint: "Say why, and what will be done." }
-        incidents: { name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
-        child-reviews: { name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], counts: child-rapid-review, optional: yes }
-        decisions: { name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: actions }
-        voices: { name: The views of children and families, hint: Say how their views were sought and used. }
-        money: { name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
-        education: { name: How education is represented }
-        information: { name: Use of data and information sharing }
+        foreword: { name: From the chair, hint: "In two short paragraphs, say what changed and what must come next.", written by: chair of dspp-executive, optional: yes }
         scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: partnership-chair }
-        arrangements: { name: Changes to the published arrangements, optional: yes }
-        reforms: { name: National reforms carried out, optional: yes }
-        objective: { name: Work towards the adults board's objective, hint: Say what the board did to help and protect adults at risk. }
-        strategy: { name: Work on the adults board's strategy, hint: Report progress on each part of the strategic plan. }
-        members: { name: Each member's work on the strategy, hint: "Give a paragraph for each member agency, with its name and a colon on the first line." }
-        adult-findings: { name: Findings of safeguarding adults reviews concluded in the year, shows: concluded reviews, counts: safeguarding-adult-review, optional: yes }
-        adult-open: { name: Safeguarding adults reviews still open at the end of the year, shows: open reviews, counts: safeguarding-adult-review, optional: yes }
-        adult-action: { name: Action taken on the findings of safeguarding adults reviews, shows: action taken, counts: safeguarding-adult-review, optional: yes }
-        adult-declined: { name: Findings that the board decided not to act on, shows: recommendations not acted on, counts: safeguarding-adult-review, optional: yes }
+        little-progress: { part: work, name: Priorities with little progress, hint: "Say why, and what will be done." }
+        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        education: { part: work, name: How education is represented }
+        information: { part: work, name: Use of data and information sharing }
+        arrangements: { part: work, name: Changes to the published arrangements, optional: yes }
+        reforms: { part: work, name: National reforms carried out, optional: yes }
+        objective: { part: work, name: Work towards the adults board's objective, hint: Say what the board did to help and protect adults at risk. }
+        strategy: { part: work, name: Work on the adults board's strategy, hint: Report progress on each part of the strategic plan. }
+        members: { part: work, name: Each member's work on the strategy, hint: "Give a paragraph for each member agency, with its name and a colon on the first line." }
+        incidents: { part: children, name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes], counts: child-rapid-review }
+        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews], counts: child-rapid-review, optional: yes }
+        adult-referrals: { part: adults, name: Referrals about adults, shows: [referrals, decisions, timeliness, themes], counts: safeguarding-adult-review, optional: yes }
+        adult-findings: { part: adults, name: Findings of safeguarding adults reviews concluded in the year, shows: concluded reviews, counts: safeguarding-adult-review, optional: yes }
+        adult-open: { part: adults, name: Safeguarding adults reviews still open at the end of the year, shows: open reviews, counts: safeguarding-adult-review, optional: yes }
+        adult-action: { part: adults, name: Action taken on the findings of safeguarding adults reviews, shows: action taken, counts: safeguarding-adult-review, optional: yes }
+        adult-declined: { part: adults, name: Findings that the board decided not to act on, shows: recommendations not acted on, counts: safeguarding-adult-review, optional: yes }
+        decisions: { part: actions, name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: [actions, impact] }
+        open-actions: { part: actions, name: What we still have to do, hint: Summarise any intended action that the lists cannot quote., shows: [overdue actions, intended actions], optional: yes }
+        money: { part: actions, name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
+        voices: { part: listening, name: The views of children and families, hint: Say how their views were sought and used. }
+        scrutiny-themes: { part: listening, name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
+        effect: { part: listening, name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: training }
 
   decision-audit:
     name: Audit of decisions

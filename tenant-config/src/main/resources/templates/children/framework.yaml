@@ -613,22 +613,29 @@ reviews:
       for each: year
       year begins: April
       document: period-report
-      counts: rapid-review
+      strapline: How we worked together to safeguard children, and what we learnt
+      parts:
+        work: { name: Our priorities and partners }
+        children: { name: "Children: reviews and learning", about: children, introduction: "When a child dies or is seriously harmed, and abuse or neglect is known or suspected, we look at what can be learnt." }
+        actions: { name: Actions and money }
+        listening: { name: "Families' views, audits and training" }
       sections:
-        partners: { name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
-        scrutiny-themes: { name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
-        effect: { name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: [impact, training] }
-        little-progress: { name: Priorities with little progress, hint: "Say why, and what will be done." }
-        incidents: { name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
-        child-reviews: { name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], optional: yes }
-        decisions: { name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: actions }
-        voices: { name: The views of children and families, hint: Say how their views were sought and used. }
-        money: { name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
-        education: { name: How education is represented }
-        information: { name: Use of data and information sharing }
+        foreword: { name: From the chair, hint: "In two short paragraphs, say what changed and what must come next.", written by: chair of safeguarding-partners, optional: yes }
         scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: independent-scrutineer }
-        arrangements: { name: Changes to the published arrangements, optional: yes }
-        reforms: { name: National reforms carried out, optional: yes }
+        little-progress: { part: work, name: Priorities with little progress, hint: "Say why, and what will be done." }
+        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        education: { part: work, name: How education is represented }
+        information: { part: work, name: Use of data and information sharing }
+        arrangements: { part: work, name: Changes to the published arrangements, optional: yes }
+        reforms: { part: work, name: National reforms carried out, optional: yes }
+        incidents: { part: children, name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
+        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews], optional: yes }
+        decisions: { part: actions, name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: [actions, impact] }
+        open-actions: { part: actions, name: What we still have to do, hint: Summarise any intended action that the lists cannot quote., shows: [overdue actions, intended actions], optional: yes }
+        money: { part: actions, name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
+        voices: { part: listening, name: The views of children and families, hint: Say how their views were sought and used. }
+        scrutiny-themes: { part: listening, name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
+        effect: { part: listening, name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: training }
 
   decision-audit:
     name: Audit of decisions

@@ -2,10 +2,11 @@ package org.candour.domain.pathway;
 
 import java.time.LocalDate;
 import java.time.Month;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.body.Post;
 import org.candour.domain.time.ReportPeriod;
 
 /**
@@ -13,20 +14,37 @@ import org.candour.domain.time.ReportPeriod;
  *
  * @param months the length of its period
  * @param document the id of the document that the drafted report becomes
+ * @param strapline the sentence on its cover
  */
 public record PeriodReportTemplate(
-    int months, Month yearBegins, String document, List<Section> sections) {
+    int months,
+    Month yearBegins,
+    String document,
+    Optional<String> strapline,
+    List<Part> parts,
+    List<Section> sections) {
 
   /** The id of the opening question that selects the period. */
   public static final String PERIOD_DATE = "period-date";
 
   public PeriodReportTemplate {
+    parts = List.copyOf(parts);
     sections = List.copyOf(sections);
   }
 
   /**
+   * A numbered group of sections.
+   *
+   * @param about whom its reviews are about, such as "children"
+   */
+  public record Part(
+      String id, String name, Optional<String> introduction, Optional<String> about) {}
+
+  /**
    * One heading.
    *
+   * @param part the id of its part. If the report has parts, a section without one is in the
+   *     opening summary
    * @param counts the ids of the types of review or matter that its figures cover; empty for all
    * @param questions the coded questions whose answers it counts
    * @param registers the types of matter that it lists
@@ -36,6 +54,7 @@ public record PeriodReportTemplate(
   public record Section(
       String id,
       String name,
+      Optional<String> part,
       Optional<String> hint,
       List<Listing> shows,
       List<String> counts,
@@ -51,13 +70,18 @@ public record PeriodReportTemplate(
       registers = List.copyOf(registers);
     }
 
-    /** Whether its author is a scrutineer's post, in which case nobody else may write it. */
-    public boolean isForScrutineer(Collection<String> scrutinyPosts) {
-      return author
-          .filter(
-              owner ->
-                  owner instanceof Owner.HolderOf holder && scrutinyPosts.contains(holder.post()))
-          .isPresent();
+    public boolean covers(String type) {
+      return counts.isEmpty() || counts.contains(type);
+    }
+
+    /**
+     * Whether its author is a scrutineer or an independent chair, so that nobody else may write it.
+     */
+    public boolean isIndependent(Map<String, Post> posts) {
+      return author.orElse(null) instanceof Owner.HolderOf holder
+          && Optional.ofNullable(posts.get(holder.post()))
+              .filter(post -> post.scrutineer() || post.independentChair())
+              .isPresent();
     }
   }
 
@@ -75,6 +99,7 @@ public record PeriodReportTemplate(
     ACTION_TAKEN("action taken", false),
     DECLINED("recommendations not acted on", false),
     OVERDUE_ACTIONS("overdue actions", false),
+    INTENDED_ACTIONS("intended actions", false),
     EARLIER_ACTIONS("earlier actions", false),
     ATTENDANCE("attendance", false),
     TRAINING("training", false),
@@ -93,7 +118,7 @@ public record PeriodReportTemplate(
       return keyword;
     }
 
-    /** Whether it is a statistic about cases, to which the small-number rule applies. */
+    /** Whether it is a statistic rather than a list. */
     public boolean isStatistic() {
       return statistic;
     }
@@ -105,6 +130,10 @@ public record PeriodReportTemplate(
 
   public Optional<Section> section(String id) {
     return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  public Optional<Part> partOf(Section section) {
+    return parts.stream().filter(part -> section.part().equals(Optional.of(part.id()))).findFirst();
   }
 
   public ReportPeriod periodContaining(LocalDate day) {

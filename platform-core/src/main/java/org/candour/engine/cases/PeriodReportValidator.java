@@ -1,8 +1,13 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.validation.ValidationResult;
 
@@ -16,10 +21,12 @@ record PeriodReportValidator(
           Reason.integrity("basis", "Work on a report cannot be recorded for an earlier date."));
     } else if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireDraft(saved.section());
-      if (isForScrutineer(saved.section())) {
-        if (!context.isScrutineer()) {
+      Optional<Owner> independent = independentAuthor(saved.section());
+      if (independent.isPresent()) {
+        if (!mayWriteAs(independent.get(), context.proposal().by().person())) {
           result.addViolation(
-              Reason.authority("Only the scrutineer can write this section.")
+              Reason.authority(
+                      "Only " + independent.get().displayText() + " can write this section.")
                   .withRemedy("Request it from them."));
         }
       } else if (!status
@@ -67,20 +74,34 @@ record PeriodReportValidator(
       result.addViolation(
           Reason.input("author", "Select a person with a role in the partnership."));
     }
-    if (isForScrutineer(request.section()) && !context.authority().isScrutineer(request.author())) {
-      result.addViolation(
-          Reason.input("author", "Select the scrutineer. Nobody else can write this section."));
-    }
+    independentAuthor(request.section())
+        .filter(author -> !mayWriteAs(author, request.author()))
+        .ifPresent(
+            author ->
+                result.addViolation(
+                    Reason.input(
+                        "author",
+                        "Select "
+                            + author.displayText()
+                            + ". Nobody else can write this section.")));
     if (request.due().isBefore(today)) {
       result.addViolation(Reason.input("due", "The due date must be today or in the future."));
     }
   }
 
-  private boolean isForScrutineer(String id) {
+  private Optional<Owner> independentAuthor(String id) {
     return status
         .template()
         .section(id)
-        .filter(section -> section.isForScrutineer(context.framework().scrutinyPosts()))
-        .isPresent();
+        .filter(section -> section.isIndependent(context.framework().posts()))
+        .flatMap(PeriodReportTemplate.Section::author);
+  }
+
+  private boolean mayWriteAs(Owner author, PersonId person) {
+    return context.authority().isScrutineer(person)
+        || author.isHeldBy(
+            person,
+            context.authority().day(),
+            context.framework().seats(context.authority().appointments(), Facts.none()));
   }
 }

@@ -17,7 +17,7 @@ import org.candour.domain.pathway.Step;
 
 /**
  * Finds a report on a period that names the wrong kind of document, question or register, or whose
- * statistics could be subtracted from another section's.
+ * counts of people could be subtracted from another section's.
  */
 final class PeriodReportCheck implements SemanticChecks.Check {
 
@@ -43,6 +43,10 @@ final class PeriodReportCheck implements SemanticChecks.Check {
       }
       for (PeriodReportTemplate.Section section : report.sections()) {
         String at = path + ".sections." + section.id();
+        section
+            .part()
+            .filter(id -> report.partOf(section).isEmpty())
+            .ifPresent(id -> found.add(unknown(at + ".part", "part of this report called", id)));
         Set<String> types =
             section.counts().isEmpty()
                 ? framework.reviews().keySet()
@@ -65,7 +69,7 @@ final class PeriodReportCheck implements SemanticChecks.Check {
         Coverage coverage = new Coverage(type.name(), types, report.yearBegins());
         Stream.concat(
                 section.shows().stream()
-                    .filter(PeriodReportTemplate.Listing::isStatistic)
+                    .filter(PeriodReportTemplate.Listing.THEMES::equals)
                     .map(PeriodReportTemplate.Listing::keyword),
                 section.questions().stream())
             .forEach(

@@ -33,7 +33,18 @@ record PeriodReportParser(FrameworkParseContext context) {
         KeywordSet.MONTHS.of(
             section.required("year begins").flatMap(section::text), context.frameworkErrors()),
         section.text("document"),
+        section.optionalText("strapline").map(YamlNode.Text::text),
+        List.copyOf(section.subsections("parts", this::part).values()),
         List.copyOf(section.subsections("sections", heading -> section(heading, counts)).values()));
+  }
+
+  private PeriodReportTemplate.Part part(YamlSection section) {
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    return new PeriodReportTemplate.Part(
+        section.id(),
+        section.text("name"),
+        section.optionalText("introduction").map(YamlNode.Text::text),
+        section.optionalText("about").map(YamlNode.Text::text));
   }
 
   private PeriodReportTemplate.Section section(YamlSection section, List<String> reportCounts) {
@@ -49,6 +60,7 @@ record PeriodReportParser(FrameworkParseContext context) {
     return new PeriodReportTemplate.Section(
         section.id(),
         section.text("name"),
+        section.optionalText("part").map(YamlNode.Text::text),
         section.optionalText("hint").map(YamlNode.Text::text),
         shows,
         counts.isEmpty() ? reportCounts : counts,

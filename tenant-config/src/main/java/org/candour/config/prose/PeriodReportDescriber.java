@@ -3,6 +3,7 @@ package org.candour.config.prose;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.form.Field;
 import org.candour.domain.pathway.Owner;
@@ -32,8 +33,29 @@ record PeriodReportDescriber(
                 + (report.months() == ReportPeriod.YEAR ? "year" : "quarter")
                 + ". The year begins in "
                 + report.yearBegins().getDisplayName(TextStyle.FULL, Locale.UK)
-                + ". It has these headings:",
-            report.sections().stream().map(this::section).toList());
+                + "."
+                + report
+                    .strapline()
+                    .map(text -> " Its cover says " + FrameworkDisplayNames.quoted(text) + ".")
+                    .orElse("")
+                + " It has these headings:",
+            Stream.concat(sectionsIn(Optional.empty()), report.parts().stream().flatMap(this::part))
+                .toList());
+  }
+
+  private Stream<RuleDescription> part(PeriodReportTemplate.Part part) {
+    StringBuilder text =
+        new StringBuilder("Part " + (report.parts().indexOf(part) + 1) + ": " + part.name() + ".");
+    append(text, " Its reviews are about ", part.about().stream());
+    part.introduction().ifPresent(words -> text.append(" It begins: ").append(words));
+    return Stream.concat(
+        Stream.of(RuleDescription.of(text.toString())), sectionsIn(Optional.of(part.id())));
+  }
+
+  private Stream<RuleDescription> sectionsIn(Optional<String> part) {
+    return report.sections().stream()
+        .filter(section -> section.part().equals(part))
+        .map(this::section);
   }
 
   private RuleDescription section(PeriodReportTemplate.Section section) {

@@ -7,6 +7,7 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.summary.ActionSummary;
 
 /** An annual or highlight report. */
@@ -20,6 +21,7 @@ public record PeriodReportResponse(
     LocalDate to,
     LocalDate asAt,
     Optional<LocalDate> frozenOn,
+    Optional<TableResponse> brief,
     List<SectionResponse> sections,
     List<String> differences)
     implements JsonResponse {
@@ -28,6 +30,7 @@ public record PeriodReportResponse(
   public record SectionResponse(
       String id,
       String name,
+      Optional<String> part,
       boolean optional,
       String text,
       Optional<Long> revision,
@@ -40,7 +43,12 @@ public record PeriodReportResponse(
 
   /** One table. */
   public record TableResponse(
-      String id, String title, List<String> columns, List<LineResponse> lines, String note)
+      String id,
+      String title,
+      List<String> columns,
+      List<LineResponse> lines,
+      String note,
+      Optional<String> headline)
       implements JsonResponse {}
 
   /** One line, with the records behind it that the caller can open. */
@@ -61,6 +69,7 @@ public record PeriodReportResponse(
         report.period().last(),
         report.asAt(),
         report.frozenOn(),
+        report.brief().map(PeriodReportResponse::table),
         report.sections().stream().map(section -> section(report, section)).toList(),
         report.differences());
   }
@@ -70,6 +79,7 @@ public record PeriodReportResponse(
     return new SectionResponse(
         section.id(),
         section.template().name(),
+        report.template().partOf(section.template()).map(PeriodReportTemplate.Part::name),
         section.template().optional(),
         section.text(),
         Optional.of(section.revision()).filter(revision -> revision > 0),
@@ -96,7 +106,8 @@ public record PeriodReportResponse(
                         line.cells(),
                         line.sources().stream().map(PeriodReportResponse::source).toList()))
             .toList(),
-        table.note());
+        table.note(),
+        Optional.of(table.headline()).filter(text -> !text.isEmpty()));
   }
 
   private static SourceResponse source(CountedRow row) {

@@ -1,51 +1,48 @@
 package org.candour.application.reporting.periodreports;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
-import org.candour.application.cases.CaseView;
-import org.candour.application.cases.matters.MatterView;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.learning.SurveyAudience;
-import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.rule.Sentence;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.summary.ReviewSummary;
 
-/** Builds a section's tables about the partnership's own work: meetings, training and registers. */
-record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section, String id) {
+/** Builds a section's tables about the partnership's own work: meetings, training and audits. */
+record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
 
   private static final String AUDIT = "audit";
 
-  /**
-   * Pools all meetings, and gives only shares, because a panel's meetings would count its cases.
-   */
+  /** Pools the meetings of every group. */
   ReportTable attendance() {
     PartnershipData data = draft.request.data();
     Framework framework = draft.request.caller().framework();
@@ -75,42 +72,69 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section, S
                 });
       }
     }
-    List<ReportTable.Line> lines = new ArrayList<>();
+    TableDraft table =
+        table("attendance", "Attendance at meetings")
+            .columns("Agency", "Expected", "Attended", "Share")
+            .note("Each member counts once for each meeting. A deputy counts as attending.");
+    expected.values().removeIf(meetings -> meetings == 0);
     expected.forEach(
-        (agency, meetings) ->
-            lines.add(
-                draft.line(
-                    List.of(),
-                    agency,
-                    SmallNumbers.PROTECTED.allowsStatisticOf(meetings)
-                        ? Math.round(100.0 * attended.getOrDefault(agency, 0) / meetings) + "%"
-                        : "Too few meetings")));
-    return list(
-        "Attendance at meetings",
-        List.of("Agency", "Attended by its member or a deputy"),
-        lines,
-        "No attendance was recorded.");
+        (agency, meetings) -> {
+          int came = attended.getOrDefault(agency, 0);
+          table.line(
+              List.of(),
+              agency,
+              String.valueOf(meetings),
+              String.valueOf(came),
+              Math.round(100.0 * came / meetings) + "%");
+        });
+    return list(table, "", "No attendance was recorded.");
   }
 
   ReportTable training() {
     Framework framework = draft.request.caller().framework();
-    List<ReportTable.Line> lines =
-        lines(
-            row ->
-                draft.period.contains(row.received())
-                    && framework.pathway(row.type()).filter(Course::isCourse).isPresent(),
-            (row, view) -> {
-              Course course = new LearningJournal(view.history()).course(row.review());
-              return List.of(
+    TableDraft table =
+        table("training", "Training")
+            .columns("Course", "Participants", "Answers to the follow-up survey")
+            .note("Courses count on the day that they ended.");
+    draft
+        .recordedToDate()
+        .filter(row -> framework.pathway(row.type()).filter(Course::isCourse).isPresent())
+        .map(row -> new CountedRow(row, heldOn(row, framework.pathway(row.type()).orElseThrow())))
+        .filter(held -> draft.period.contains(held.day()) && !held.day().isAfter(draft.asAt()))
+        .sorted(Comparator.comparing(CountedRow::day))
+        .forEach(
+            held -> {
+              ReviewSummary row = held.review();
+              Course course =
+                  new LearningJournal(draft.load(row).journal().entries()).course(row.review());
+              table.line(
+                  List.of(held),
                   draft.quotations.label(row),
                   String.valueOf(course.participants().size()),
                   survey(row, course));
             });
     return list(
-        "Training",
-        List.of("Course", "Participants", "Most common answers in the follow-up survey"),
-        lines,
-        "No courses were recorded.");
+        table, "We held " + Plural.count(table.size(), "course"), "No courses were recorded.");
+  }
+
+  /** A course is dated by the first date that its opening form asks for, as an answer or a fact. */
+  private LocalDate heldOn(ReviewSummary row, ReviewType type) {
+    LoadedCase loaded = draft.load(row);
+    return type.referral().questions().stream()
+        .map(PathwayQuestion::field)
+        .filter(field -> field.kind() == FieldKind.DAY || field.kind() == FieldKind.MOMENT)
+        .findFirst()
+        .flatMap(
+            field ->
+                Optional.ofNullable(loaded.assessment().facts().values().get(field.id()))
+                    .map(Value::open)
+                    .or(
+                        () ->
+                            new MatterAnswers(loaded.journal().entries(), Instant.MAX)
+                                .latest(field.id())))
+        .flatMap(Value::knownDay)
+        .map(day -> day.first())
+        .orElse(row.received());
   }
 
   private String survey(ReviewSummary row, Course course) {
@@ -140,117 +164,53 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section, S
                           answer.question().equals(question.id())
                               && answer.answer().equals(option.id()))
                   .count();
-      question.options().stream()
-          .max(Comparator.comparingLong(chosen))
-          .ifPresent(
-              option ->
-                  results.add(
-                      question.label()
-                          + " "
-                          + option.label()
-                          + " ("
-                          + chosen.applyAsLong(option)
-                          + " of "
-                          + replies
-                          + ")"));
+      if (!question.options().isEmpty()) {
+        results.add(
+            question.options().stream()
+                .map(option -> option.label() + ": " + chosen.applyAsLong(option))
+                .collect(Collectors.joining("; ", question.label() + " ", "")));
+      }
     }
     return String.join("\n", results);
   }
 
+  /** An audit's title and findings are quoted once it is complete or published. */
   ReportTable audits() {
-    List<ReportTable.Line> lines =
-        lines(
-            row -> row.concept().contains(AUDIT) && wasOpen(row),
-            (row, view) -> {
-              List<String> findings = row.isRunning() ? List.of() : draft.quotations.findings(row);
-              return List.of(
-                  row.kind() == ReviewSummary.Kind.MATTER
-                      ? draft.quotations.label(row)
-                      : row.typeName(),
-                  status(row),
-                  findings.isEmpty() ? "None reported yet" : String.join("\n", findings));
-            });
-    return list(
-        "Audits", List.of("Audit", "Status", "Findings"), lines, "No audits were recorded.");
-  }
-
-  /** Lists the matters of one type with their register's columns, scores and sums of money. */
-  ReportTable register(String typeId) {
-    Optional<ReviewType> type =
-        draft.request.caller().framework().pathway(typeId).filter(ReviewType::isMatter);
-    if (type.isEmpty()) {
-      return list(
-          Sentence.ofId(typeId), List.of(), List.of(), "The policy no longer has this register.");
-    }
-    MatterType matter = type.get().matter().orElseThrow();
-    Map<String, String> questions = new LinkedHashMap<>();
-    type.get()
-        .questions()
-        .filter(field -> field.kind() != FieldKind.PERSON && field.kind() != FieldKind.CASES)
-        .filter(
-            field ->
-                matter.columns().contains(field.id())
-                    || field.parts().stream()
-                        .anyMatch(part -> part.field().kind() == FieldKind.MONEY))
-        .forEach(field -> questions.putIfAbsent(field.id(), field.label()));
-    List<String> columns = new ArrayList<>(List.of("Title", "Status"));
-    columns.addAll(questions.values());
-    List<ReportTable.Line> lines =
-        lines(
-            row -> row.type().equals(typeId) && wasOpen(row),
-            (row, view) -> {
-              MatterView shown = MatterView.of(view).orElseThrow();
-              String status =
-                  status(row) + shown.score().map(score -> ". Score " + score).orElse("");
-              return Stream.concat(
-                      Stream.of(shown.title(), status),
-                      questions.keySet().stream().map(shown::answer))
-                  .toList();
-            });
-    return list(
-        matter.register(),
-        columns,
-        lines,
-        "Nothing was recorded under “" + matter.register() + "”.");
-  }
-
-  private boolean wasOpen(ReviewSummary row) {
-    return row.ended().filter(draft.period.first()::isAfter).isEmpty();
-  }
-
-  private static String status(ReviewSummary row) {
-    return row.ended().map(day -> "Completed in " + ReportPeriod.monthOf(day)).orElse("Open");
-  }
-
-  private List<ReportTable.Line> lines(
-      Predicate<ReviewSummary> wanted, BiFunction<ReviewSummary, CaseView, List<String>> cells) {
-    List<ReportTable.Line> lines = new ArrayList<>();
-    for (ReviewSummary row : draft.viewpoint.rows()) {
-      if (!row.imported() && wanted.test(row)) {
-        draft
-            .quotations
-            .view(row)
-            .ifPresentOrElse(
-                view ->
-                    lines.add(
-                        new ReportTable.Line(
-                            cells.apply(row, view), List.of(new CountedRow(row, row.received())))),
-                () -> draft.markIncomplete(id));
+    TableDraft table = table("audits", "Audits").columns("Audit", "Progress and findings");
+    for (ReviewSummary row : draft.figures.records()) {
+      Optional<LocalDate> completed = row.published().or(row::ended);
+      if (row.imported()
+          || !row.concept().contains(AUDIT)
+          || completed.filter(draft.period.first()::isAfter).isPresent()) {
+        continue;
+      }
+      List<CountedRow> source = List.of(new CountedRow(row, completed.orElse(row.received())));
+      if (completed.isPresent()) {
+        table.line(
+            source,
+            draft.quotations.label(row),
+            ("Completed in "
+                    + ReportPeriod.monthOf(completed.get())
+                    + "\n"
+                    + String.join("\n", draft.quotations.recordedFindings(row)))
+                .strip());
+      } else {
+        table.line(
+            source, row.typeName(), "Under way since " + ReportPeriod.monthOf(row.received()));
       }
     }
-    return lines;
+    return list(
+        table, "We worked on " + Plural.count(table.size(), "audit"), "No audits were recorded.");
   }
 
-  private ReportTable list(
-      String title, List<String> columns, List<ReportTable.Line> lines, String ifNone) {
-    String note = "";
-    if (draft.incomplete().contains(id)) {
-      note =
-          "This list is not complete for you, because you cannot open every record that it covers.";
-    } else if (lines.isEmpty()) {
-      note = ifNone;
+  private ReportTable list(TableDraft table, String headline, String ifNone) {
+    if (table.size() == 0) {
       draft.gap(section, ifNone);
     }
-    return new ReportTable(id, section.id(), ReportTable.Kind.LIST, title, columns, lines, note);
+    return table.ifEmpty(ifNone).list(headline, ReportTable.Layout.STANDARD);
+  }
+
+  private TableDraft table(String name, String title) {
+    return new TableDraft(draft, section, name, title);
   }
 }

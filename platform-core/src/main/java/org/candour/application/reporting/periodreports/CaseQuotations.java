@@ -1,221 +1,245 @@
 package org.candour.application.reporting.periodreports;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.application.cases.CaseService;
-import org.candour.application.cases.CaseView;
-import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
-import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
- * Reads the text that a report quotes from live and imported reviews, as the caller may see it.
- * Each case that is read goes in its access log.
+ * Reads the text that a report may quote, whoever asks. A review's text is cleared only while the
+ * review is published, and all text must pass the disclosure check.
  */
 final class CaseQuotations {
-
-  static final String CLOSED = "Not shown, because you cannot open this review.";
-  static final String PERSONAL = "[Not quoted, because it may identify a person.]";
-
-  private static final String NOT_SHARED =
-      "[Findings that have not been shared or published are not quoted.]";
-  private static final String WITHDRAWN = "[Not quoted, because the publication was withdrawn.]";
-
-  private record Source(CaseView view, CaseIdentifiers details) {}
+  private record Source(LoadedCase loaded, CaseIdentifiers details) {}
 
   private final RequestContext request;
-  private final Viewpoint viewpoint;
+  private final ReviewSummaries today;
+  private final DraftPurpose purpose;
   private final DisclosureCheck check;
-  private final Map<String, Optional<Source>> cases = new HashMap<>();
+  private final Map<List<String>, LocalDate> published = new HashMap<>();
+  private final Map<String, Source> cases = new HashMap<>();
   private final Map<String, Optional<PastReview>> imported = new HashMap<>();
-  private final Map<String, String> labels = new HashMap<>();
-  private final Map<String, Integer> numbers = new HashMap<>();
+  private final Map<List<String>, Boolean> searched = new HashMap<>();
+  private boolean omitted;
 
-  CaseQuotations(RequestContext request, Viewpoint viewpoint) {
+  CaseQuotations(RequestContext request, ReviewSummaries today, DraftPurpose purpose) {
     this.request = request;
-    this.viewpoint = viewpoint;
-    this.check = new DisclosureCheck(request);
+    this.today = today;
+    this.purpose = purpose;
+    check = new DisclosureCheck(request);
+    today
+        .includingConflicts()
+        .forEach(
+            row ->
+                row.published()
+                    .ifPresent(day -> published.put(List.of(row.subject(), row.review()), day)));
   }
 
-  /** Returns the caller's view of a live case or matter that they read in full. */
-  Optional<CaseView> view(ReviewSummary row) {
-    return source(row).map(Source::view);
+  /**
+   * Returns when it was published, even after the period, unless it was withdrawn or never public.
+   */
+  Optional<LocalDate> publishedOn(ReviewSummary row) {
+    return Optional.ofNullable(published.get(List.of(row.subject(), row.review())))
+        .filter(day -> isStillPublic(releases(row)));
   }
 
-  private Optional<Source> source(ReviewSummary row) {
-    if (row.imported() || !viewpoint.canOpen(row)) {
-      return Optional.empty();
-    }
-    return cases.computeIfAbsent(
-        row.subject(),
-        id ->
-            request
-                .open(row.reference())
-                .map(
-                    opened -> {
-                      request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, id);
-                      return new Source(
-                          CaseService.currentView(request, opened),
-                          request
-                              .data()
-                              .cases()
-                              .identifiersIn(opened.row(), opened.journal().entries()));
-                    }));
+  private static boolean isStillPublic(List<ReleaseStatus> releases) {
+    return releases.stream().noneMatch(release -> release.withdrawal().isPresent())
+        && (releases.isEmpty() || publicEdition(releases).isPresent());
   }
 
-  private Optional<PastReview> past(ReviewSummary row) {
-    return row.imported() && viewpoint.canOpen(row)
-        ? imported.computeIfAbsent(
-            row.subject(),
-            id -> request.tx().repository(HistoryRepository.class).find(request.partnership(), id))
-        : Optional.empty();
+  private static Optional<ReleaseStatus.Edition> publicEdition(List<ReleaseStatus> releases) {
+    return releases.stream()
+        .flatMap(release -> release.live().stream())
+        .filter(ReleaseStatus.Edition::isPublic)
+        .findFirst();
   }
 
-  /** Returns what the report calls a review: its published title, or else a number of its own. */
+  private List<ReleaseStatus> releases(ReviewSummary row) {
+    return ReleaseStatus.all(journal(row)).stream()
+        .filter(
+            release -> release.key().review().equals(row.review()) && release.latest().isPresent())
+        .toList();
+  }
+
+  /** Returns a matter's title or a review's published title, or else its kind. */
   String label(ReviewSummary row) {
-    if (row.kind() == ReviewSummary.Kind.MATTER) {
-      return view(row)
-          .flatMap(MatterView::of)
-          .map(matter -> checked(row, matter.title()))
-          .orElse(row.typeName());
-    }
-    String key = row.subject() + "/" + row.review();
-    int number = numbers.computeIfAbsent(key, next -> labels.size() + 1);
-    return labels.computeIfAbsent(key, next -> publishedTitle(row).orElse("Review " + number));
+    Optional<String> title =
+        row.kind() == ReviewSummary.Kind.MATTER
+            ? new MatterAnswers(journal(row), Instant.MAX)
+                .title()
+                .flatMap(text -> checked(row, text))
+            : publishedOn(row).flatMap(day -> publishedTitle(row));
+    return title.orElseGet(() -> ReviewLists.kind(row));
   }
 
   private Optional<String> publishedTitle(ReviewSummary row) {
-    if (row.published().isEmpty()) {
-      return Optional.empty();
-    }
-    return view(row).stream()
-        .flatMap(view -> ReleaseStatus.all(view.history()).stream())
-        .filter(release -> release.key().review().equals(row.review()))
-        .flatMap(release -> release.live().stream())
+    return publicEdition(releases(row))
         .map(edition -> edition.content().title())
-        .findFirst()
-        .or(() -> past(row).map(review -> checked(row, review.title())))
-        .filter(title -> !title.isBlank());
+        .filter(title -> !title.isBlank())
+        .or(() -> past(row).flatMap(review -> checked(row, review.title())));
   }
 
-  /** Returns a review's findings or, if it has none, its recommendations. */
+  /** Returns the findings of a published review, or else its recommendations. */
   List<String> findings(ReviewSummary row) {
-    if (isWithdrawn(row)) {
-      return List.of(WITHDRAWN);
+    if (publishedOn(row).isEmpty()) {
+      return List.of();
     }
-    Stream<String> live =
-        view(row).stream()
-            .flatMap(view -> new LearningJournal(view.history()).findings().stream())
-            .filter(finding -> finding.review().equals(row.review()))
-            .map(
-                finding ->
-                    finding.filed().shared() || row.published().isPresent()
-                        ? finding.text()
-                        : NOT_SHARED)
-            .distinct();
     Stream<String> earlier =
         past(row).stream()
             .flatMap(review -> review.items(PastItem.Kind.FINDING).stream())
             .map(PastItem::text);
     List<String> findings =
-        Stream.concat(live, earlier)
-            .filter(text -> !text.isEmpty())
-            .map(text -> checked(row, text))
+        Stream.concat(
+                recordedFindings(row).stream(),
+                earlier.flatMap(text -> checked(row, text).stream()))
             .toList();
     return findings.isEmpty()
         ? row.recommendations().stream()
-            .map(made -> "Recommendation: " + recommendation(row, made.id()))
+            .flatMap(made -> recommendation(row, made.id()).stream())
+            .map(text -> "Recommendation: " + text)
             .toList()
         : findings;
   }
 
-  private boolean isWithdrawn(ReviewSummary row) {
-    return view(row).stream()
-        .flatMap(view -> ReleaseStatus.all(view.history()).stream())
-        .anyMatch(
-            release ->
-                release.key().review().equals(row.review()) && release.withdrawal().isPresent());
+  /** Returns a live record's findings that were shared with the partnership or published. */
+  List<String> recordedFindings(ReviewSummary row) {
+    return new LearningJournal(journal(row))
+        .findings().stream()
+            .filter(finding -> finding.review().equals(row.review()))
+            .filter(finding -> finding.filed().shared() || publishedOn(row).isPresent())
+            .flatMap(finding -> checked(row, finding.text()).stream())
+            .distinct()
+            .toList();
   }
 
-  String recommendation(ReviewSummary row, String id) {
-    return quote(
-        row,
-        plan(row)
-            .flatMap(plan -> plan.recommendation(id))
-            .map(made -> made.text().displayText())
-            .or(() -> item(row, id)));
+  Optional<String> recommendation(ReviewSummary row, String id) {
+    return quote(row, id, plan -> plan.recommendation(id).flatMap(made -> text(made.text())));
   }
 
   /** Returns the partnership's response to a recommendation, with its reason. */
-  String response(ReviewSummary row, String id) {
-    return quote(
-        row,
-        plan(row)
-            .flatMap(plan -> plan.recommendation(id))
-            .flatMap(
-                made ->
-                    made.answer()
-                        .map(
-                            answer ->
-                                answer.response().label()
-                                    + ". "
-                                    + made.reason().map(Value::displayText).orElse(""))));
+  Optional<String> response(ReviewSummary row, String id) {
+    return row.imported()
+        ? Optional.empty()
+        : quote(
+            row,
+            id,
+            plan ->
+                plan.recommendation(id)
+                    .flatMap(
+                        made ->
+                            made.answer()
+                                .map(
+                                    answer ->
+                                        answer.response().label()
+                                            + ". "
+                                            + made.reason()
+                                                .flatMap(CaseQuotations::text)
+                                                .orElse(""))));
   }
 
-  String action(ReviewSummary row, String id) {
-    return quote(
-        row,
-        plan(row)
-            .flatMap(plan -> plan.action(id))
-            .map(action -> action.description().displayText())
-            .or(() -> item(row, id)));
+  Optional<String> action(ReviewSummary row, String id) {
+    return quote(row, id, plan -> plan.action(id).flatMap(action -> text(action.description())));
   }
 
-  private Optional<ActionPlan> plan(ReviewSummary row) {
-    return view(row).map(view -> view.assessment().plan());
+  private Optional<String> quote(
+      ReviewSummary row, String id, Function<ActionPlan, Optional<String>> live) {
+    if (row.kind() != ReviewSummary.Kind.MATTER && publishedOn(row).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> text =
+        row.imported()
+            ? past(row).flatMap(review -> review.item(id)).map(PastItem::text)
+            : live.apply(source(row).loaded().assessment().plan());
+    return text.flatMap(found -> checked(row, found));
   }
 
-  private Optional<String> item(ReviewSummary row, String id) {
-    return past(row).stream()
-        .flatMap(review -> review.items().stream())
-        .filter(item -> item.id().equals(id))
-        .map(PastItem::text)
-        .findFirst();
-  }
-
-  private String quote(ReviewSummary row, Optional<String> text) {
-    return text.map(found -> checked(row, found)).orElse("Not recorded");
+  /** Empty if the value was erased. */
+  private static Optional<String> text(Value value) {
+    return Optional.of(value.open()).filter(Value.Text.class::isInstance).map(Value::displayText);
   }
 
   /**
-   * A report has a wider audience than any earlier confirmation. Only sending it considers cases
-   * that are closed to the caller.
+   * Returns the text unless it may identify a person. A report has a wider audience than any
+   * earlier confirmation.
    */
-  private String checked(ReviewSummary row, String text) {
+  Optional<String> checked(ReviewSummary row, String text) {
+    if (text.isBlank()) {
+      return Optional.empty();
+    }
+    boolean clear =
+        searched.computeIfAbsent(
+            List.of(row.subject(), row.review(), text), key -> isClear(row, text));
+    omitted |= !clear;
+    return clear ? Optional.of(text.strip()) : Optional.empty();
+  }
+
+  /**
+   * A person who can open the record could use a draft to try names, so it ignores cases closed to
+   * them.
+   */
+  private boolean isClear(ReviewSummary row, String text) {
     DisclosureCheck.Matches matches =
         check.search(
             text,
-            SearchScope.ofPublic(
-                source(row).map(Source::details).orElseGet(CaseIdentifiers::none)));
-    boolean clear =
-        viewpoint.purpose() == Viewpoint.Purpose.RELEASE
-            ? matches.isEmpty()
-            : matches.shown().isEmpty();
-    return clear ? text.strip() : PERSONAL;
+            SearchScope.ofPublic(row.imported() ? CaseIdentifiers.none() : source(row).details()));
+    return purpose != DraftPurpose.RELEASE && today.canOpen(row)
+        ? matches.shown().isEmpty()
+        : matches.isEmpty();
+  }
+
+  /** Returns whether any text has failed the disclosure check since the last call. */
+  boolean takeOmissions() {
+    boolean any = omitted;
+    omitted = false;
+    return any;
+  }
+
+  private List<JournalEntry> journal(ReviewSummary row) {
+    return row.imported() ? List.of() : source(row).loaded().journal().entries();
+  }
+
+  private Source source(ReviewSummary row) {
+    return cases.computeIfAbsent(
+        row.subject(),
+        id -> {
+          if (today.canOpen(row)) {
+            request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, id);
+          }
+          CaseRow stored = request.tx().cases().byId(request.partnership(), id).orElseThrow();
+          LoadedCase loaded = request.data().cases().load(stored, request.now());
+          return new Source(
+              loaded, request.data().cases().identifiersIn(stored, loaded.journal().entries()));
+        });
+  }
+
+  private Optional<PastReview> past(ReviewSummary row) {
+    return row.imported()
+        ? imported.computeIfAbsent(
+            row.subject(),
+            id -> request.tx().repository(HistoryRepository.class).find(request.partnership(), id))
+        : Optional.empty();
   }
 }

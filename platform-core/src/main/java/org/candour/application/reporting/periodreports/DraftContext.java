@@ -2,56 +2,110 @@ package org.candour.application.reporting.periodreports;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.FullReviews;
-import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.ThemeIndex;
+import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ReviewSummary;
+import org.jspecify.annotations.Nullable;
 
-/** What the tables of one draft share: the records as at the period's end, and what is missing. */
+/** What the tables of one draft share: the period's figures, and what is missing. */
 final class DraftContext {
-
   final RequestContext request;
   final ReportPeriod period;
-  final Viewpoint viewpoint;
+  final Figures figures;
   final CaseQuotations quotations;
-  final FullReviews fullReviews;
 
+  private final ReviewSummaries today;
+  private final DraftPurpose purpose;
   private final List<PeriodReportView.Gap> gaps = new ArrayList<>();
-  private final Set<String> incomplete = new HashSet<>();
+  private @Nullable ThemeIndex themes;
 
-  DraftContext(RequestContext request, ReportPeriod period, Viewpoint today) {
+  DraftContext(
+      RequestContext request, ReportPeriod period, ReviewSummaries today, DraftPurpose purpose) {
     this.request = request;
     this.period = period;
-    viewpoint = today.asAt(period.last());
-    quotations = new CaseQuotations(request, viewpoint);
-    fullReviews = new FullReviews(request.caller().framework());
+    this.today = today;
+    this.purpose = purpose;
+    figures = Figures.of(request.caller().framework(), today, period);
+    quotations = new CaseQuotations(request, today, purpose);
   }
 
   /** Returns the period's last day, or today if that is earlier. */
   LocalDate asAt() {
-    return viewpoint.summaries().day();
+    return figures.day();
   }
 
-  /** Returns the reviews and matters that a section covers. */
-  List<ReviewSummary> covered(PeriodReportTemplate.Section section) {
-    return viewpoint.rows().stream()
-        .filter(row -> section.counts().isEmpty() || section.counts().contains(row.type()))
-        .toList();
+  /** A yearly report is written for the public, and a quarterly one for a board. */
+  boolean isPublic() {
+    return period.months() == ReportPeriod.YEAR;
   }
 
-  List<ReviewSummary> reviews(PeriodReportTemplate.Section section) {
-    return covered(section).stream().filter(ReviewSummary::countsAsReview).toList();
+  Figures figures(PeriodReportTemplate.Section section) {
+    return figures.only(row -> section.covers(row.type()));
   }
 
+  /** Returns the live records as they are today, since one can be entered after its period. */
+  Stream<ReviewSummary> recordedToDate() {
+    return today.includingConflicts().stream().filter(row -> !row.imported());
+  }
+
+  Map<Theme, List<CountedRow>> themes(Figures covered) {
+    if (themes == null) {
+      themes = new ThemeIndex(request);
+    }
+    return themes.byTheme(period, covered.reviews());
+  }
+
+  /** Returns the rule for counts that describe the people in these groups. */
+  SmallNumbers smallNumbers(Collection<List<CountedRow>> groups) {
+    return purpose == DraftPurpose.READER
+        ? SmallNumbers.forReader(
+            today, groups.stream().flatMap(List::stream).map(CountedRow::review).toList())
+        : SmallNumbers.PROTECTED;
+  }
+
+  LoadedCase load(ReviewSummary row) {
+    return request.data().cases().load(row.subject(), request.now());
+  }
+
+  /** Names an action's owner. A named school or surgery could lead a reader to the person. */
+  String owner(CountedRow row) {
+    return request
+        .caller()
+        .framework()
+        .register()
+        .agency(row.action().orElseThrow().agency())
+        .map(agency -> agency.isOrganisation() ? "Local organisations" : agency.name())
+        .orElse("Other owners");
+  }
+
+  Map<String, List<CountedRow>> byOwner(List<CountedRow> actions) {
+    return actions.stream()
+        .collect(Collectors.groupingBy(this::owner, TreeMap::new, Collectors.toList()));
+  }
+
+  /**
+   * A release, which is never shown with its sources, keeps them all so that erasure finds its
+   * quotations.
+   */
   ReportTable.Line line(List<CountedRow> sources, String... cells) {
     return new ReportTable.Line(
-        List.of(cells), CountedRow.matching(sources, row -> viewpoint.canOpen(row.review())));
+        List.of(cells),
+        CountedRow.matching(
+            sources, row -> purpose == DraftPurpose.RELEASE || today.canOpen(row.review())));
   }
 
   void gap(PeriodReportTemplate.Section section, String text) {
@@ -60,14 +114,5 @@ final class DraftContext {
 
   List<PeriodReportView.Gap> gaps() {
     return gaps.stream().distinct().toList();
-  }
-
-  /** Notes that a list lacks text or lines, because the caller cannot open their records. */
-  void markIncomplete(String table) {
-    incomplete.add(table);
-  }
-
-  Set<String> incomplete() {
-    return incomplete;
   }
 }

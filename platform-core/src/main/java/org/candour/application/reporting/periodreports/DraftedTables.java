@@ -2,73 +2,61 @@ package org.candour.application.reporting.periodreports;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import org.candour.application.common.request.RequestContext;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.domain.time.ReportPeriod;
 
-/**
- * The tables of a report's sections, worked out from the records as at the end of its period.
- *
- * @param incomplete the ids of the lists that lack something because the caller cannot open it
- */
-record DraftedTables(
-    List<ReportTable> tables, List<PeriodReportView.Gap> gaps, Set<String> incomplete) {
+/** The tables of a report's sections and its summary, worked out as at the end of its period. */
+record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) {
 
   static DraftedTables of(
-      RequestContext request,
-      List<PeriodReportTemplate.Section> sections,
-      ReportPeriod period,
-      Viewpoint viewpoint) {
-    DraftContext draft = new DraftContext(request, period, viewpoint);
-    List<ReportTable> tables = new ArrayList<>();
+      DraftContext draft,
+      PeriodReportTemplate template,
+      List<PeriodReportTemplate.Section> sections) {
+    List<ReportTable> tables = new ArrayList<>(List.of(new ReportBrief(draft, template).table()));
     for (PeriodReportTemplate.Section section : sections) {
-      UnaryOperator<String> id = name -> section.id() + "--" + name.replace(' ', '-');
       section.shows().stream()
           .distinct()
-          .forEach(
-              listing -> tables.add(table(draft, section, id.apply(listing.keyword()), listing)));
+          .forEach(listing -> tables.addAll(tables(draft, section, listing)));
       section
           .questions()
-          .forEach(
-              question ->
-                  tables.add(
-                      new StatisticTables(draft, section, id.apply(question)).answers(question)));
+          .forEach(question -> tables.add(new PeopleTables(draft, section).answers(question)));
       section
           .registers()
-          .forEach(
-              type -> tables.add(new BusinessLists(draft, section, id.apply(type)).register(type)));
+          .forEach(type -> tables.addAll(new RegisterTables(draft, section).of(type)));
+      if (draft.quotations.takeOmissions()) {
+        draft.gap(
+            section,
+            "Some text may identify a person, so it is not quoted. Summarise it in the section’s text.");
+      }
     }
-    return new DraftedTables(tables, draft.gaps(), draft.incomplete());
+    return new DraftedTables(tables, draft.gaps());
   }
 
-  private static ReportTable table(
+  private static List<ReportTable> tables(
       DraftContext draft,
       PeriodReportTemplate.Section section,
-      String id,
       PeriodReportTemplate.Listing listing) {
-    StatisticTables statistics = new StatisticTables(draft, section, id);
-    ReviewLists reviews = new ReviewLists(draft, section, id);
-    BusinessLists business = new BusinessLists(draft, section, id);
+    StatisticTables statistics = new StatisticTables(draft, section, draft.figures(section));
+    ReviewLists reviews = new ReviewLists(draft, section, statistics.figures());
+    ActionLists actions = new ActionLists(draft, section, statistics.figures());
+    BusinessLists business = new BusinessLists(draft, section);
     return switch (listing) {
-      case REFERRALS -> statistics.referrals();
-      case DECISIONS -> statistics.decisions();
-      case TIMELINESS -> statistics.timeliness();
-      case THEMES -> statistics.themes();
-      case ACTIONS -> statistics.actions();
-      case IMPACT -> statistics.impact();
-      case COSTS -> statistics.costs();
-      case CONCLUDED_REVIEWS -> reviews.concluded();
-      case OPEN_REVIEWS -> reviews.open();
-      case ACTION_TAKEN -> reviews.actionTaken();
-      case DECLINED -> reviews.declined();
-      case OVERDUE_ACTIONS -> reviews.overdue();
-      case EARLIER_ACTIONS -> reviews.earlierActions();
-      case ATTENDANCE -> business.attendance();
-      case TRAINING -> business.training();
-      case AUDITS -> business.audits();
+      case REFERRALS -> List.of(statistics.referrals());
+      case DECISIONS -> List.of(statistics.decisions());
+      case TIMELINESS -> List.of(statistics.timeliness());
+      case THEMES -> List.of(new PeopleTables(draft, section).themes());
+      case ACTIONS -> List.of(statistics.actions(), statistics.actionsByAgency());
+      case IMPACT -> List.of(statistics.impact());
+      case COSTS -> List.of(new CostTable(draft, section).build());
+      case CONCLUDED_REVIEWS -> List.of(reviews.published(), reviews.concluded());
+      case OPEN_REVIEWS -> List.of(reviews.open());
+      case DECLINED -> List.of(reviews.declined());
+      case ACTION_TAKEN -> List.of(actions.completed());
+      case OVERDUE_ACTIONS -> List.of(actions.overdue());
+      case INTENDED_ACTIONS -> List.of(actions.intended());
+      case EARLIER_ACTIONS -> List.of(actions.earlier());
+      case ATTENDANCE -> List.of(business.attendance());
+      case TRAINING -> List.of(business.training());
+      case AUDITS -> List.of(business.audits());
     };
   }
 }

@@ -10,7 +10,6 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.records.copies.ReportQuotations;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
@@ -35,11 +34,15 @@ public final class FigureFreezer {
             .filter(status -> status.sent() && status.frozen().isEmpty());
     due.ifPresent(
         status -> {
-          Viewpoint release =
-              new Viewpoint(new ReviewSummaryQuery(request).read(), Viewpoint.Purpose.RELEASE);
+          DraftContext release =
+              new DraftContext(
+                  request,
+                  status.period(),
+                  new ReviewSummaryQuery(request).read(),
+                  DraftPurpose.RELEASE);
           Map<String, Value> answers =
               FrozenTables.write(
-                  DraftedTables.of(request, status.template().sections(), status.period(), release)
+                  DraftedTables.of(release, status.template(), status.template().sections())
                       .tables(),
                   new ReportQuotations(request.partnership(), request.tx(), request.data())
                       ::heldBy);

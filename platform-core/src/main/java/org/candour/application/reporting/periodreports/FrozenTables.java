@@ -60,12 +60,22 @@ final class FrozenTables {
             .map(cells -> cells.collect(Collectors.joining(SEPARATOR)))
             .collect(Collectors.joining("\n"));
     return Map.of(
-        "table", new Value.Text(table.id()),
-        "section", new Value.Text(table.section()),
-        "kind", new Value.Text(table.kind().name()),
-        "title", new Value.Text(table.title()),
-        "content", new Value.Text(content),
-        "note", new Value.Text(table.note()));
+        "table",
+        new Value.Text(table.id()),
+        "section",
+        new Value.Text(table.section()),
+        "kind",
+        new Value.Text(table.kind().name()),
+        "title",
+        new Value.Text(table.title()),
+        "content",
+        new Value.Text(content),
+        "note",
+        new Value.Text(table.note()),
+        "headline",
+        new Value.Text(table.headline()),
+        "layout",
+        new Value.Text(table.layout().name()));
   }
 
   /** A line of a list is about one record. */
@@ -142,50 +152,63 @@ final class FrozenTables {
               part.apply("title"),
               lines.isEmpty() ? List.of() : lines.get(0),
               lines.stream().skip(1).map(cells -> new ReportTable.Line(cells, List.of())).toList(),
-              part.apply("note")));
+              part.apply("note"),
+              part.apply("headline"),
+              parts.containsKey("layout")
+                  ? ReportTable.Layout.valueOf(part.apply("layout"))
+                  : ReportTable.Layout.STANDARD));
     }
     return all;
   }
 
   /**
-   * Describes how the records now differ from the frozen tables.
-   *
-   * @param detailed whether to give the numbers, whose difference may be one case
+   * Describes how the records now differ from the frozen tables. A report without a summary was
+   * frozen by a release that worded its tables differently, so only its plain numbers are compared.
    */
-  static List<String> differences(
-      List<ReportTable> frozen, List<ReportTable> current, boolean detailed) {
+  static List<String> differences(List<ReportTable> frozen, List<ReportTable> current) {
+    boolean sameWording = frozen.stream().anyMatch(ReportBrief::isBrief);
     List<String> found = new ArrayList<>();
     for (ReportTable now : read(write(current, source -> Set.of()))) {
       frozen.stream()
-          .filter(before -> before.id().equals(now.id()) && !before.rows().equals(now.rows()))
-          .forEach(before -> found.add(now.title() + ": " + describe(before, now, detailed)));
+          .filter(before -> before.id().equals(now.id()) && !ReportBrief.isBrief(now))
+          .flatMap(before -> describe(before, now, sameWording).stream())
+          .forEach(change -> found.add(now.title() + ": " + change + "."));
     }
-    return found;
+    return found.stream().distinct().toList();
   }
 
-  private static String describe(ReportTable before, ReportTable now, boolean detailed) {
-    if (!detailed || now.kind() == ReportTable.Kind.LIST) {
-      return "the records have changed.";
+  private static Optional<String> describe(
+      ReportTable before, ReportTable now, boolean sameWording) {
+    if (now.kind() == ReportTable.Kind.LIST) {
+      boolean same = before.rows().equals(now.rows()) && before.headline().equals(now.headline());
+      return sameWording && !same ? Optional.of("the records have changed") : Optional.empty();
     }
     Map<String, String> earlier = figures(before);
     Map<String, String> later = figures(now);
     return Stream.concat(earlier.keySet().stream(), later.keySet().stream())
         .distinct()
         .filter(label -> !Objects.equals(earlier.get(label), later.get(label)))
+        .filter(
+            label ->
+                sameWording
+                    || (later.containsKey(label)
+                        && ReportTable.number(earlier.getOrDefault(label, "")).isPresent()))
         .map(
             label ->
-                "“"
-                    + label
-                    + "” was "
-                    + earlier.getOrDefault(label, "not shown")
-                    + " and is now "
-                    + later.getOrDefault(label, "not shown"))
-        .collect(Collectors.joining("; ", "", "."));
+                "“%s” was %s and is now %s"
+                    .formatted(
+                        label,
+                        earlier.getOrDefault(label, "not shown"),
+                        later.getOrDefault(label, "not shown")))
+        .reduce((first, next) -> first + "; " + next);
   }
 
   private static Map<String, String> figures(ReportTable table) {
     Map<String, String> figures = new LinkedHashMap<>();
-    table.rows().forEach(cells -> figures.put(cells.get(0), cells.get(cells.size() - 1)));
+    table
+        .rows()
+        .forEach(
+            cells -> figures.put(cells.get(0), String.join(", ", cells.subList(1, cells.size()))));
     return figures;
   }
 }

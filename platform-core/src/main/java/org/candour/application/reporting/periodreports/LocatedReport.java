@@ -1,5 +1,6 @@
 package org.candour.application.reporting.periodreports;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Comparator;
@@ -137,12 +138,13 @@ record LocatedReport(
   }
 
   boolean holds(PersonId person, Owner owner) {
+    return heldAt(person, owner, request.now());
+  }
+
+  boolean heldAt(PersonId person, Owner owner, Instant time) {
     Owner.ResolutionContext seats =
-        request
-            .caller()
-            .framework()
-            .seats(request.data().appointments().at(request.now()), Facts.none());
-    return owner.isHeldBy(person, LondonTime.dayOf(request.now()), seats);
+        request.caller().framework().seats(request.data().appointments().at(time), Facts.none());
+    return owner.isHeldBy(person, LondonTime.dayOf(time), seats);
   }
 
   PeriodReportView.State state() {
@@ -164,17 +166,22 @@ record LocatedReport(
         : PeriodReportView.State.APPROVED;
   }
 
-  boolean isForScrutineer(String id) {
+  boolean isIndependent(String id) {
     return template
         .section(id)
-        .filter(section -> section.isForScrutineer(request.caller().framework().scrutinyPosts()))
+        .filter(section -> section.isIndependent(request.caller().framework().posts()))
         .isPresent();
   }
 
   boolean canWrite(String section) {
     return isDraft()
-        && (isForScrutineer(section)
+        && (isIndependent(section)
             ? request.caller().scrutineer()
+                || holdsAny(
+                    template
+                        .section(section)
+                        .flatMap(PeriodReportTemplate.Section::author)
+                        .stream())
             : canEdit() || isAuthor(section));
   }
 }

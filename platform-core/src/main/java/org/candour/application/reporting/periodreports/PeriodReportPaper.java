@@ -2,53 +2,118 @@ package org.candour.application.reporting.periodreports;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.application.reporting.figures.Viewpoint;
-import org.candour.application.reporting.smallnumbers.SmallNumbers;
-import org.candour.document.chart.Chart;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
-import org.candour.domain.time.LondonTime;
+import org.candour.document.pdf.ReportStyle;
+import org.candour.domain.body.Agency;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.ReportPeriod;
 
 /** Lays a report on a period out for Word and PDF. It has no reference, as it may be published. */
-final class PeriodReportPaper {
-
-  private PeriodReportPaper() {}
+record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean draft) {
+  private static final String PARTNER_TAG = "safeguarding-partner";
 
   /** Lays out a view whose tables are in the form that may be released. */
   static GeneratedPaper of(PeriodReportView report, Letterhead letterhead, boolean draft) {
-    List<String> introduction = new ArrayList<>();
-    introduction.add(
-        "This report covers "
-            + LondonTime.format(report.period().first())
-            + " to "
-            + LondonTime.format(report.period().last())
-            + ". Figures are as at "
-            + LondonTime.format(report.asAt())
-            + ".");
-    if (report.sections().stream()
-        .flatMap(section -> section.tables().stream())
-        .anyMatch(table -> table.kind() != ReportTable.Kind.LIST)) {
-      introduction.add(SmallNumbers.NOTE + (draft ? " " + Viewpoint.CONFLICTS : ""));
-    }
-    List<SectionedDocument.Section> sections =
-        report.sections().stream()
-            .map(section -> section.printed(draft).with(passages(section.tables())))
-            .toList();
-    return new SectionedDocument(report.title(), introduction, sections)
-        .toPaper("OFFICIAL", report.title().replace(",", ""), draft, letterhead);
+    return new PeriodReportPaper(report, letterhead, draft).build();
   }
 
-  private static List<Passage> passages(List<ReportTable> tables) {
+  private GeneratedPaper build() {
+    ReportOutline outline = ReportOutline.of(report);
+    List<Passage> passages = new ArrayList<>(report.summary());
+    outline.opening().forEach(section -> passages.addAll(section(section, "")));
+    List<Passage> chapters = chapters(outline);
+    if (!report.isYearly()) {
+      passages.add(0, new Passage.Note(coverage()));
+    } else {
+      if (!passages.isEmpty()) {
+        passages.add(0, new Passage.Chapter("The year in brief", false));
+      }
+      if (!chapters.isEmpty()) {
+        passages.add(new Passage.Contents());
+      }
+    }
+    passages.addAll(chapters);
+    String name = report.title().replace(",", "");
+    return SectionedDocument.paper(
+            report.type().name(),
+            passages,
+            report.isYearly() ? "" : "OFFICIAL",
+            name,
+            draft,
+            letterhead)
+        .styled(
+            new ReportStyle(
+                report.period().label(),
+                letterhead.organisation() + ": " + name,
+                report.isYearly() ? Optional.of(cover()) : Optional.empty()));
+  }
+
+  private List<Passage> chapters(ReportOutline outline) {
     List<Passage> passages = new ArrayList<>();
-    for (ReportTable table : tables) {
-      passages.add(new Passage.Answer(table.title(), table.note()));
-      table.chart().flatMap(Chart::toPicture).ifPresent(passages::add);
-      if (!table.lines().isEmpty()) {
-        passages.add(new Passage.Table(table.title(), table.columns(), table.rows()));
+    for (ReportOutline.Chapter chapter : outline.chapters()) {
+      List<Passage> content =
+          chapter.sections().stream()
+              .flatMap(section -> section(section, chapter.name()).stream())
+              .toList();
+      if (!content.isEmpty()) {
+        passages.add(new Passage.Chapter(chapter.name(), report.isYearly()));
+        chapter.introduction().map(Passage.Lead::new).ifPresent(passages::add);
+        passages.addAll(content);
       }
     }
     return passages;
+  }
+
+  /**
+   * A section without text needs no heading where its part and its first headline say what it is.
+   */
+  private List<Passage> section(PeriodReportView.Section section, String chapter) {
+    List<Passage> text = section.printed(draft).passages();
+    List<Passage> passages =
+        new ArrayList<>(
+            report.isByScrutineer(section) && !section.text().isEmpty()
+                ? List.of(new Passage.Panel("", "", text))
+                : text);
+    section.tables().forEach(table -> passages.addAll(TablePassages.of(table)));
+    String name = section.template().name();
+    if (passages.isEmpty() || name.equals(chapter)) {
+      return passages;
+    }
+    if (!(passages.get(0) instanceof Passage.Heading headline)) {
+      passages.add(0, new Passage.Heading(name));
+    } else if (section.template().part().isEmpty()) {
+      passages.set(0, new Passage.Words(Sentence.withFullStop(headline.text())));
+      passages.add(0, new Passage.Heading(name));
+    }
+    return passages;
+  }
+
+  private ReportStyle.Cover cover() {
+    List<String> notes = new ArrayList<>(List.of(coverage()));
+    if (!letterhead.contact().isEmpty()) {
+      notes.add("For another format, contact us: " + String.join(". ", letterhead.contact()));
+    }
+    return new ReportStyle.Cover(
+        report.template().strapline().orElse("What we did, and what we learnt"),
+        report.caller().framework().policyAgencies().stream()
+            .filter(agency -> agency.tags().contains(PARTNER_TAG))
+            .map(Agency::name)
+            .toList(),
+        notes);
+  }
+
+  private String coverage() {
+    ReportPeriod period = report.period();
+    return "Covers "
+        + Headlines.date(period.first())
+        + " to "
+        + Headlines.date(period.last())
+        + (report.asAt().equals(period.last())
+            ? ""
+            : ", with figures to " + Headlines.date(report.asAt()));
   }
 }

@@ -23,7 +23,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
@@ -109,8 +108,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
 
   /** Returns a report, with exact numbers where the user may see them and it is still a draft. */
   public Optional<PeriodReportView> view(TenantUser user, ReportKey key) {
-    return read(
-        user, key, report -> new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.READER));
+    return read(user, key, report -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
   }
 
   /** Returns a report with its tables as the records now stand, even if it is frozen. */
@@ -120,18 +118,17 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         key,
         report -> {
           PeriodReportViewBuilder builder = new PeriodReportViewBuilder(report);
-          return builder.live(builder.draft(Viewpoint.Purpose.READER));
+          return builder.live(builder.draft(DraftPurpose.READER));
         });
   }
 
-  /** Returns a report for Word or PDF. Small numbers are always withheld from it. */
+  /** Returns a report for Word or PDF. Small counts of people are always withheld from it. */
   public Optional<GeneratedPaper> paper(TenantUser user, ReportKey key) {
     return read(
         user,
         key,
         report -> {
-          PeriodReportView view =
-              new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.PREVIEW);
+          PeriodReportView view = new PeriodReportViewBuilder(report).view(DraftPurpose.PREVIEW);
           boolean approved =
               view.state() == PeriodReportView.State.APPROVED
                   || view.state() == PeriodReportView.State.PUBLISHED;
@@ -169,7 +166,8 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
                     usual.filter(owner -> report.holds(person, owner)).isPresent()))
         .filter(
             author ->
-                !report.isForScrutineer(section)
+                !report.isIndependent(section)
+                    || author.suggested()
                     || Authority.at(report.request().now(), data.history(), data.appointments())
                         .isScrutineer(author.person()))
         .sorted(Comparator.comparing(Author::name))
@@ -228,7 +226,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
           .append(matter.row(), matter.loaded().journal(), List.of(event.get()));
     }
     PeriodReportView after =
-        new PeriodReportViewBuilder(require(context.request(), key)).view(Viewpoint.Purpose.READER);
+        new PeriodReportViewBuilder(require(context.request(), key)).view(DraftPurpose.READER);
     return new CommandRunner.Written<>(after, matter.row().reference());
   }
 
@@ -251,7 +249,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
       SectionedDocument.requireRevision(
           status.revision(write.section()),
           write.revision(),
-          () -> new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.READER));
+          () -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
     }
     return Optional.of(
         new ReportEvent.ReportSectionSaved(

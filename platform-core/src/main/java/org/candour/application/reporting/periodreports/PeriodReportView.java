@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.document.pdf.Passage;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -19,6 +20,7 @@ import org.candour.domain.time.ReportPeriod;
  * @param asAt the day at whose end the figures stand
  * @param frozenOn when the figures were frozen, while it is with its approvers or approved
  * @param whole whether the reader sees every section, rather than only those that they write
+ * @param brief the lead and key figures; empty for the author of a section
  * @param gaps what cannot yet be evidenced
  * @param differences how the records have come to differ from the frozen figures
  */
@@ -32,6 +34,7 @@ public record PeriodReportView(
     Optional<LocalDate> frozenOn,
     boolean whole,
     boolean canEdit,
+    Optional<ReportTable> brief,
     List<Section> sections,
     List<Gap> gaps,
     List<String> differences) {
@@ -59,6 +62,7 @@ public record PeriodReportView(
    * One section.
    *
    * @param revision the sequence number of its latest edit, or 0
+   * @param writerRole the role that usually writes it, if its writer held that role
    * @param request the request for it that is outstanding
    */
   public record Section(
@@ -67,6 +71,7 @@ public record PeriodReportView(
       String text,
       long revision,
       Optional<String> writtenBy,
+      Optional<String> writerRole,
       Optional<Request> request,
       boolean canWrite,
       List<ReportTable> tables) {
@@ -80,10 +85,10 @@ public record PeriodReportView(
     }
 
     /** Returns the line that names its writer, if the policy says whose section it is. */
-    public Optional<String> byline() {
+    private Optional<Passage> byline() {
       return writtenBy
           .filter(name -> template.author().isPresent() && !text.isEmpty())
-          .map(name -> "Written by " + name + ".");
+          .map(name -> new Passage.RunIn(name, writerRole.map(role -> ", " + role).orElse("")));
     }
 
     /** Returns the section as it is printed before its tables. */
@@ -91,11 +96,11 @@ public record PeriodReportView(
       SectionedDocument.Section printed =
           SectionedDocument.Section.headed(id(), heading())
               .withText(text)
-              .withText(byline().orElse(""));
+              .with(byline().stream().toList());
       if (isMissing() && draft) {
         return printed.orElse("[The text of this section has not been written.]");
       }
-      return tables.isEmpty() ? printed.orElse("None.") : printed;
+      return printed;
     }
 
     public boolean isMissing() {
@@ -108,6 +113,22 @@ public record PeriodReportView(
 
   /** Something that a section cannot yet show or say. */
   public record Gap(String section, String text) {}
+
+  public PeriodReportTemplate template() {
+    return PeriodReportTemplate.of(type).orElseThrow();
+  }
+
+  public List<Passage> summary() {
+    return brief.map(TablePassages::ofBrief).orElse(List.of());
+  }
+
+  boolean isYearly() {
+    return period.months() == ReportPeriod.YEAR;
+  }
+
+  boolean isByScrutineer(Section section) {
+    return section.template().isIndependent(caller.framework().posts());
+  }
 
   public String title() {
     return type.name() + ", " + period.label();

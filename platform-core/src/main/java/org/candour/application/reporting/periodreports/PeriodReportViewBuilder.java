@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -28,15 +28,17 @@ final class PeriodReportViewBuilder {
     summaries = new ReviewSummaryQuery(request).read();
   }
 
-  DraftedTables draft(Viewpoint.Purpose purpose) {
+  DraftedTables draft(DraftPurpose purpose) {
     return DraftedTables.of(
-        request, report.sections(), report.period(), new Viewpoint(summaries, purpose));
+        new DraftContext(request, report.period(), summaries, purpose),
+        report.template(),
+        report.sections());
   }
 
   /**
    * Returns the report with its frozen tables if it has any, and otherwise as the records stand.
    */
-  PeriodReportView view(Viewpoint.Purpose purpose) {
+  PeriodReportView view(DraftPurpose purpose) {
     Optional<JournalEntry> frozen = report.status().flatMap(PeriodReportStatus::frozen);
     if (frozen.isEmpty()) {
       return live(draft(purpose));
@@ -46,23 +48,11 @@ final class PeriodReportViewBuilder {
         tables,
         List.of(),
         Optional.of(LondonTime.dayOf(frozen.get().metadata().recorded())),
-        differences(tables));
+        FrozenTables.differences(tables, draft(DraftPurpose.RELEASE).tables()));
   }
 
   PeriodReportView live(DraftedTables drafted) {
     return view(drafted.tables(), drafted.gaps(), Optional.empty(), List.of());
-  }
-
-  /** A reader with a conflict of interest is told of none, since a change might be in that case. */
-  private List<String> differences(List<ReportTable> frozen) {
-    if (summaries.counted().size() < summaries.includingConflicts().size()) {
-      return List.of();
-    }
-    DraftedTables now = draft(Viewpoint.Purpose.RELEASE);
-    return FrozenTables.differences(
-        frozen,
-        now.tables().stream().filter(table -> !now.incomplete().contains(table.id())).toList(),
-        summaries.canOpenAll(summaries.counted()));
   }
 
   private PeriodReportView view(
@@ -104,6 +94,7 @@ final class PeriodReportViewBuilder {
         frozenOn,
         report.isWhole(),
         canEdit,
+        tables.stream().filter(table -> ReportBrief.isBrief(table) && report.isWhole()).findFirst(),
         sections,
         gaps,
         differences);
@@ -121,6 +112,7 @@ final class PeriodReportViewBuilder {
         status
             .map(started -> started.edits().get(id))
             .map(entry -> name(entry.metadata().by().person())),
+        status.map(started -> started.edits().get(id)).flatMap(entry -> role(template, entry)),
         status
             .flatMap(started -> started.outstanding(id))
             .map(
@@ -129,6 +121,15 @@ final class PeriodReportViewBuilder {
                         asked.author(), name(asked.author()), asked.due())),
         status.isPresent() && report.canWrite(id),
         tables.stream().filter(table -> table.section().equals(id)).toList());
+  }
+
+  private Optional<String> role(PeriodReportTemplate.Section section, JournalEntry edit) {
+    return section
+        .author()
+        .filter(
+            owner ->
+                report.heldAt(edit.metadata().by().person(), owner, edit.metadata().recorded()))
+        .map(owner -> Sentence.capitalise(owner.displayText().replaceFirst("^the ", "")));
   }
 
   private String name(PersonId person) {

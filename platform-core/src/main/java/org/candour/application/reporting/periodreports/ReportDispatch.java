@@ -18,7 +18,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.PdfPrinter;
@@ -59,7 +58,7 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
                   + " or the business unit can send this report."));
     }
     PeriodReportViewBuilder builder = new PeriodReportViewBuilder(report);
-    DraftedTables drafted = builder.draft(Viewpoint.Purpose.RELEASE);
+    DraftedTables drafted = builder.draft(DraftPurpose.RELEASE);
     PeriodReportView view = builder.live(drafted);
     List<Reason> reasons = new ArrayList<>();
     view.sections().stream()
@@ -69,12 +68,6 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
                 reasons.add(
                     Reason.input(
                         section.id(), "Write the section “" + section.template().name() + "”.")));
-    if (!drafted.incomplete().isEmpty()) {
-      reasons.add(
-          Reason.authority(
-                  "The report quotes records that you cannot open, so your version would be incomplete.")
-              .withRemedy("Ask a member of the business unit who can open them to send it."));
-    }
     if (!reasons.isEmpty()) {
       return new ReportDispatch(reasons, Optional.empty());
     }

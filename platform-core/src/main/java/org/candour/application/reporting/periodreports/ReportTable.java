@@ -12,6 +12,8 @@ import org.candour.document.chart.Chart;
  *
  * @param id unique within the report, and the same each time it is drafted
  * @param note shown below it, or in place of it if it has no lines
+ * @param headline the sentence that states its finding; empty if there is nothing to report. It
+ *     never quotes a record
  */
 public record ReportTable(
     String id,
@@ -20,7 +22,9 @@ public record ReportTable(
     String title,
     List<String> columns,
     List<Line> lines,
-    String note) {
+    String note,
+    String headline,
+    Layout layout) {
 
   public ReportTable {
     columns = List.copyOf(columns);
@@ -35,6 +39,20 @@ public record ReportTable(
     LIST
   }
 
+  /** How a table is printed. The constants' names are stored. */
+  public enum Layout {
+    /** As bars if it is a chart, and otherwise as a table. */
+    STANDARD,
+    /** As a table whose last line is the total. */
+    TOTALLED,
+    /** As its headline alone. */
+    SENTENCE,
+    /** As a panel for each review. */
+    PANELS,
+    /** Not at all, because another table includes its figures. */
+    OMITTED
+  }
+
   /**
    * One line.
    *
@@ -45,6 +63,14 @@ public record ReportTable(
       cells = List.copyOf(cells);
       sources = List.copyOf(sources);
     }
+  }
+
+  public boolean isEmpty() {
+    return lines.isEmpty() && headline.isEmpty();
+  }
+
+  public String heading() {
+    return headline.isEmpty() ? title : headline;
   }
 
   public List<List<String>> rows() {
@@ -72,7 +98,7 @@ public record ReportTable(
                 note));
   }
 
-  private static OptionalLong number(String text) {
+  static OptionalLong number(String text) {
     return text.matches("\\d{1,9}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
   }
 }

@@ -1,197 +1,177 @@
 package org.candour.application.reporting.periodreports;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import org.candour.application.common.request.LoadedCase;
-import org.candour.application.reporting.figures.ActionGroups;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.FullReviews;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.periodreports.ReportTable.Layout;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.RecommendationSummary;
 import org.candour.engine.summary.ReviewSummary;
 
-/**
- * Builds a section's lists of reviews, recommendations and actions. They are not statistics, so no
- * line is withheld for being one of few. They give months, not days, and no case references.
- */
-record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, String id) {
-
+/** Builds a section's lists of reviews. They give months, not days, and no case references. */
+record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
   private static final String REVIEW = "Review";
+  private static final int EXAMPLE_ACTIONS = 3;
 
-  ReportTable concluded() {
-    List<ReportTable.Line> lines = new ArrayList<>();
-    for (CountedRow row : CountedRow.dated(statutory(), draft.period, FullReviews::concluded)) {
-      ReviewSummary review = row.review();
-      String label = draft.quotations.label(review);
-      lines.add(
-          draft.line(
-              List.of(row),
-              label + "\n" + kind(review),
-              ReportPeriod.monthOf(row.day()),
-              findings(review, label)));
-    }
-    return list(
-        "Reviews concluded",
-        List.of(REVIEW, "Concluded", "Findings"),
-        lines,
-        "No reviews were concluded.");
+  /**
+   * Includes a review that concluded in the period and was published later, whose findings are owed
+   * now.
+   */
+  ReportTable published() {
+    List<CountedRow> inPeriod = figures.rows(Measure.REVIEWS_PUBLISHED);
+    List<CountedRow> since =
+        CountedRow.matching(
+            figures.rows(Measure.REVIEWS_CONCLUDED),
+            row -> row.review().published().isEmpty() && isPublished(row));
+    TableDraft table =
+        table("published reviews", "Reviews published")
+            .columns(REVIEW, "Published", "Findings", "Progress", "Actions completed")
+            .defining(Measure.REVIEWS_PUBLISHED)
+            .ifEmpty("No reviews were published.");
+    Stream.concat(inPeriod.stream().sorted(Comparator.comparing(CountedRow::day)), since.stream())
+        .forEach(row -> addPanel(table, row));
+    String headline =
+        inPeriod.isEmpty()
+            ? "We have published "
+                + Plural.count(since.size(), "review")
+                + " since the period ended"
+            : "We published "
+                + Plural.count(inPeriod.size(), "review")
+                + (since.isEmpty() ? "" : ", and " + since.size() + " more since the period ended");
+    return table.list(headline, Layout.PANELS);
   }
 
-  private String findings(ReviewSummary review, String label) {
-    if (!draft.viewpoint.canOpen(review)) {
-      draft.markIncomplete(id);
-      return CaseQuotations.CLOSED;
-    }
+  private void addPanel(TableDraft table, CountedRow row) {
+    ReviewSummary review = row.review();
+    String label = draft.quotations.label(review);
     List<String> findings = draft.quotations.findings(review);
     if (findings.isEmpty()) {
+      draft.gap(section, "“" + label + "” has no findings or recommendations that can be quoted.");
+    }
+    warnIfImported(draft, section, review);
+    List<ActionSummary> done = review.actions().stream().filter(ActionSummary::isDone).toList();
+    int agreed = review.actions().size();
+    String progress =
+        done.isEmpty()
+            ? "We agreed " + Plural.count(agreed, "action")
+            : "We have completed " + Headlines.share(done.size(), agreed, "action");
+    table.line(
+        List.of(row),
+        label,
+        draft
+            .quotations
+            .publishedOn(review)
+            .map(ReportPeriod::monthOf)
+            .orElse(ReportPeriod.monthOf(row.day()) + ", not now public"),
+        String.join("\n", findings),
+        agreed == 0 ? "" : progress,
+        done.stream()
+            .flatMap(action -> draft.quotations.action(review, action.id()).stream())
+            .limit(EXAMPLE_ACTIONS)
+            .collect(Collectors.joining("\n")));
+  }
+
+  ReportTable concluded() {
+    List<CountedRow> rows = figures.rows(Measure.REVIEWS_CONCLUDED);
+    TableDraft table =
+        table("concluded reviews", "Reviews concluded")
+            .columns(REVIEW, "Concluded")
+            .defining(Measure.REVIEWS_CONCLUDED)
+            .ifEmpty("No reviews were concluded.");
+    rows.forEach(
+        row ->
+            table.line(
+                List.of(row),
+                draft.quotations.label(row.review()),
+                ReportPeriod.monthOf(row.day())));
+    long unpublished = rows.stream().filter(row -> !isPublished(row)).count();
+    String headline = "We concluded " + Plural.count(rows.size(), "review");
+    if (unpublished > 0) {
       draft.gap(
           section,
-          label + " (" + review.reference() + ") has no findings or recommendations recorded.");
-      return "None recorded";
+          "The findings of unpublished reviews are not quoted. Summarise what can be made public in the section’s text.");
+      headline +=
+          (unpublished == rows.size() ? ", which" : ", of which " + unpublished)
+              + Plural.choose(unpublished, " has", " have")
+              + " not been published";
     }
-    warnIfImported(review);
-    if (review.published().isEmpty()) {
-      draft.gap(
-          section,
-          label
-              + " ("
-              + review.reference()
-              + ") had not been published by the end of the period. Check that its findings can be made public.");
-    }
-    return String.join("\n", findings);
+    return table.list(headline, Layout.SENTENCE);
   }
 
   ReportTable open() {
-    List<ReportTable.Line> lines =
-        statutory().stream()
-            .filter(review -> FullReviews.concluded(review).isEmpty())
-            .map(review -> new CountedRow(review, FullReviews.begun(review)))
-            .map(
-                row ->
-                    draft.line(
-                        List.of(row),
-                        draft.quotations.label(row.review()),
-                        kind(row.review()),
-                        ReportPeriod.monthOf(row.day())))
-            .toList();
-    return list(
-        "Reviews open at the end of the period",
-        List.of(REVIEW, "Kind", "Begun"),
-        lines,
-        "No reviews were open.");
-  }
-
-  /** Lists the actions completed in the period, whenever their review took place. */
-  ReportTable actionTaken() {
-    return actions(
-        "Actions completed",
-        ActionGroups.of(quotable(), draft.period, draft.asAt()).completed(),
-        "No actions were completed.");
-  }
-
-  ReportTable overdue() {
-    return actions(
-        "Actions overdue at the end of the period",
-        ActionGroups.of(quotable(), draft.period, draft.asAt()).overdue(),
-        "No actions were overdue.");
-  }
-
-  /** Lists the actions agreed in the previous period, or added since to the report on it. */
-  ReportTable earlierActions() {
-    List<CountedRow> agreed =
-        CountedRow.actions(draft.covered(section), action -> Optional.of(action.agreed()));
-    return actions(
-        "Actions from the previous period",
-        CountedRow.matching(
-            agreed,
-            row -> draft.period.previous().contains(row.day()) || isOfPreviousReport(row.review())),
-        "No actions were agreed in the previous period.");
-  }
-
-  private boolean isOfPreviousReport(ReviewSummary row) {
-    if (row.kind() != ReviewSummary.Kind.MATTER) {
-      return false;
-    }
-    LoadedCase matter = draft.request.data().cases().load(row.subject(), draft.request.now());
-    return PeriodReportStatus.of(matter.assessment(), matter.journal().entries())
-        .filter(report -> report.period().equals(draft.period.previous()))
-        .isPresent();
+    TableDraft table =
+        table("open reviews", "Reviews open at the end of the period")
+            .columns(REVIEW, "Begun")
+            .defining(Measure.REVIEWS_UNDER_WAY)
+            .ifEmpty("No reviews were open.");
+    figures
+        .rows(Measure.REVIEWS_UNDER_WAY)
+        .forEach(
+            row ->
+                table.line(
+                    List.of(row),
+                    kind(row.review()),
+                    ReportPeriod.monthOf(FullReviews.begun(row.review()))));
+    return table.list(
+        Headlines.onDay(draft.asAt())
+            + Headlines.were(table.size(), "review")
+            + " under way. We will report "
+            + Plural.choose(table.size(), "its", "their")
+            + " findings once published",
+        Layout.SENTENCE);
   }
 
   ReportTable declined() {
-    List<ReportTable.Line> lines = new ArrayList<>();
-    for (ReviewSummary review : quotable()) {
+    TableDraft table =
+        table("recommendations not acted on", "Recommendations not acted on")
+            .columns(REVIEW, "Recommendation", "Reason");
+    int declined = 0;
+    for (ReviewSummary review : figures.reviews()) {
       for (RecommendationSummary made : review.recommendations()) {
-        if (draft.period.contains(made.declined()) && isShown(review)) {
-          lines.add(
-              draft.line(
-                  List.of(new CountedRow(review, made.declined().orElseThrow())),
-                  draft.quotations.label(review),
-                  draft.quotations.recommendation(review, made.id()),
-                  draft.quotations.response(review, made.id())));
+        if (draft.period.contains(made.declined())) {
+          declined++;
+          addDeclined(table, review, made);
         }
       }
     }
-    return list(
-        "Recommendations not acted on",
-        List.of(REVIEW, "Recommendation", "Reason"),
-        lines,
-        "There were none.");
-  }
-
-  private ReportTable actions(String title, List<CountedRow> rows, String ifNone) {
-    List<ReportTable.Line> lines = new ArrayList<>();
-    for (CountedRow row : rows) {
-      if (isShown(row.review())) {
-        ActionSummary action = row.action().orElseThrow();
-        lines.add(
-            draft.line(
-                List.of(row),
-                draft.quotations.label(row.review()),
-                draft.quotations.action(row.review(), action.id()),
-                owner(action),
-                progress(action)));
-      }
+    if (declined == 0) {
+      table.ifEmpty("There were none.");
+    } else if (declined > table.size()) {
+      table.note("Recommendations are quoted only from published reviews.");
+      draft.gap(
+          section,
+          "A recommendation from an unpublished review was not accepted. Give the reason in the section’s text.");
     }
-    return list(title, List.of("From", "Action", "Owner", "Progress"), lines, ifNone);
+    return table.list(
+        "We decided not to act on " + Plural.count(declined, "recommendation"), Layout.STANDARD);
   }
 
-  /** A named school or surgery could lead a reader to the person. */
-  private String owner(ActionSummary action) {
-    return draft
-        .request
-        .caller()
-        .framework()
-        .register()
-        .agency(action.agency())
-        .map(agency -> agency.isOrganisation() ? "A local organisation" : agency.name())
-        .orElse("Not recorded");
-  }
-
-  private String progress(ActionSummary action) {
-    if (action.isOverdue(draft.asAt())) {
-      return "Overdue since " + ReportPeriod.monthOf(action.due().orElseThrow());
+  private void addDeclined(TableDraft table, ReviewSummary review, RecommendationSummary made) {
+    CountedRow row = new CountedRow(review, made.declined().orElseThrow());
+    if (isPublished(row)) {
+      table.line(
+          List.of(row),
+          draft.quotations.label(review),
+          draft.quotations.recommendation(review, made.id()).orElse("Not quoted"),
+          draft.quotations.response(review, made.id()).orElse("Not quoted"));
     }
-    return action.status().label()
-        + action.effect().map(effect -> ". " + effect.result().label()).orElse("");
   }
 
-  private boolean isShown(ReviewSummary review) {
-    boolean open = draft.viewpoint.canOpen(review);
-    if (!open) {
-      draft.markIncomplete(id);
-    } else {
-      warnIfImported(review);
-    }
-    return open;
+  private boolean isPublished(CountedRow row) {
+    return draft.quotations.publishedOn(row.review()).isPresent();
   }
 
   /** Imported history has no personal details that its text could be searched for. */
-  private void warnIfImported(ReviewSummary review) {
+  static void warnIfImported(
+      DraftContext draft, PeriodReportTemplate.Section section, ReviewSummary review) {
     if (review.imported()) {
       draft.gap(
           section,
@@ -199,39 +179,22 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
     }
   }
 
-  private List<ReviewSummary> statutory() {
-    return draft.reviews(section).stream().filter(draft.fullReviews::isStatutory).toList();
-  }
-
-  /** A yearly report is public, so it quotes only statutory reviews and no confidential stage. */
-  private List<ReviewSummary> quotable() {
-    return draft.period.months() == ReportPeriod.YEAR ? statutory() : draft.covered(section);
-  }
-
-  private static String kind(ReviewSummary review) {
+  /** Returns the name of the review that was decided on, or else of the record's type. */
+  static String kind(ReviewSummary review) {
     return review
         .decision()
-        .filter(made -> made.concepts().stream().anyMatch(concept -> concept.endsWith("-review")))
+        .filter(
+            made ->
+                made.concepts().stream()
+                    .anyMatch(
+                        concept ->
+                            concept.endsWith("statutory-review")
+                                || concept.equals("learning-review")))
         .map(ReviewSummary.Decision::label)
         .orElse(review.typeName());
   }
 
-  private ReportTable list(
-      String title, List<String> columns, List<ReportTable.Line> lines, String ifNone) {
-    if (lines.stream()
-        .flatMap(line -> line.cells().stream())
-        .anyMatch(cell -> cell.contains(CaseQuotations.PERSONAL))) {
-      draft.gap(
-          section,
-          "Some text under “"
-              + title
-              + "” may identify a person, so it is not quoted. Summarise it in the section’s text.");
-    }
-    String noteIfComplete = lines.isEmpty() ? ifNone : "";
-    String note =
-        draft.incomplete().contains(id)
-            ? "This list is not complete for you, because you cannot open every review that it covers."
-            : noteIfComplete;
-    return new ReportTable(id, section.id(), ReportTable.Kind.LIST, title, columns, lines, note);
+  private TableDraft table(String name, String title) {
+    return new TableDraft(draft, section, name, title);
   }
 }

@@ -37,7 +37,7 @@ public record TableSourcesPage(
                         line.cells().get(0).lines().findFirst().orElse("")
                             + (table.kind() == ReportTable.Kind.LIST
                                 ? ""
-                                : ": " + line.cells().get(1)),
+                                : ": " + line.cells().get(line.cells().size() - 1)),
                         line.sources().stream().map(row -> source(base, row)).toList()))
             .toList());
   }

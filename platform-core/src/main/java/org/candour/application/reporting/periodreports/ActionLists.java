@@ -1,0 +1,156 @@
+package org.candour.application.reporting.periodreports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+
+/** Builds a section's lists of actions. Those that cannot be quoted are still accounted for. */
+record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
+
+  /** Lists the actions completed in the period, whenever their review took place. */
+  ReportTable completed() {
+    List<CountedRow> rows = figures.rows(Measure.ACTIONS_COMPLETED);
+    return list(
+        table("action taken", "Actions completed", "Completed").defining(Measure.ACTIONS_COMPLETED),
+        rows,
+        row -> ReportPeriod.monthOf(row.day()),
+        "We completed " + Headlines.count(rows.size(), "action"));
+  }
+
+  ReportTable overdue() {
+    List<CountedRow> rows = figures.rows(Measure.ACTIONS_OVERDUE);
+    return list(
+        table("overdue actions", "Actions overdue at the end of the period", "Was due")
+            .defining(Measure.ACTIONS_OVERDUE),
+        rows,
+        ActionLists::due,
+        Headlines.onDay(draft.asAt()) + Headlines.were(rows.size(), "action") + " overdue");
+  }
+
+  ReportTable intended() {
+    List<CountedRow> rows = figures.rows(Measure.ACTIONS_OPEN);
+    return list(
+        table("intended actions", "Actions in progress at the end of the period", "Due")
+            .defining(Measure.ACTIONS_OPEN),
+        rows,
+        ActionLists::due,
+        rows.isEmpty()
+            ? "No actions were in progress"
+            : "We intend to complete " + Plural.count(rows.size(), "action") + " in progress");
+  }
+
+  /** Lists the actions agreed in the previous period, or added since to the report on it. */
+  ReportTable earlier() {
+    List<CountedRow> rows =
+        CountedRow.matching(
+            CountedRow.actions(figures.records(), action -> Optional.of(action.agreed())),
+            row -> draft.period.previous().contains(row.day()) || isOfPreviousReport(row.review()));
+    return list(
+        table("earlier actions", "Actions from the previous period", "Progress"),
+        rows,
+        this::progress,
+        "We agreed "
+            + Headlines.count(rows.size(), "action")
+            + " in "
+            + draft.period.previous().label());
+  }
+
+  private boolean isOfPreviousReport(ReviewSummary row) {
+    if (row.kind() != ReviewSummary.Kind.MATTER) {
+      return false;
+    }
+    LoadedCase matter = draft.load(row);
+    return PeriodReportStatus.of(matter.assessment(), matter.journal().entries())
+        .filter(report -> report.period().equals(draft.period.previous()))
+        .isPresent();
+  }
+
+  private ReportTable list(
+      TableDraft table,
+      List<CountedRow> rows,
+      Function<CountedRow, String> detail,
+      String headline) {
+    if (rows.isEmpty()) {
+      table.ifEmpty(headline + ".");
+    }
+    Map<List<String>, List<CountedRow>> unquoted = new LinkedHashMap<>();
+    for (CountedRow row : rows.stream().sorted(Comparator.comparing(CountedRow::day)).toList()) {
+      Optional<String> text = quote(row);
+      if (text.isPresent()) {
+        ReviewLists.warnIfImported(draft, section, row.review());
+        table.line(
+            List.of(row),
+            text.get(),
+            draft.quotations.label(row.review()),
+            draft.owner(row),
+            detail.apply(row));
+      } else {
+        unquoted
+            .computeIfAbsent(
+                List.of(row.review().typeName(), draft.owner(row), detail.apply(row)),
+                key -> new ArrayList<>())
+            .add(row);
+      }
+    }
+    int left = rows.size() - table.size();
+    if (left > 0 && draft.isPublic()) {
+      draft.gap(
+          section,
+          "Actions from unpublished work are counted but not quoted. Summarise them in the section’s text.");
+      table.note(
+          Sentence.capitalise(Headlines.share(left, rows.size(), "action"))
+              + Plural.choose(left, " is", " are")
+              + " not listed, because the wording has not been cleared for publication.");
+    } else {
+      unquoted.forEach(
+          (cells, group) ->
+              table.line(
+                  group,
+                  Plural.count(group.size(), "confidential action"),
+                  cells.get(0),
+                  cells.get(1),
+                  cells.get(2)));
+    }
+    return table.list(headline, ReportTable.Layout.STANDARD);
+  }
+
+  /** A policy clears the actions of a type of matter by naming it in the report. */
+  private Optional<String> quote(CountedRow row) {
+    return row.review().kind() == ReviewSummary.Kind.MATTER
+            && !section.counts().contains(row.review().type())
+        ? Optional.empty()
+        : draft.quotations.action(row.review(), row.action().orElseThrow().id());
+  }
+
+  private static String due(CountedRow row) {
+    return row.action().flatMap(ActionSummary::due).map(ReportPeriod::monthOf).orElse("Not set");
+  }
+
+  private String progress(CountedRow row) {
+    ActionSummary action = row.action().orElseThrow();
+    return action.isOverdue(draft.asAt())
+        ? "Overdue since " + due(row)
+        : action.status().label()
+            + action.effect().map(effect -> ". " + effect.result().label()).orElse("");
+  }
+
+  private TableDraft table(String name, String title, String lastColumn) {
+    return new TableDraft(draft, section, name, title)
+        .columns("Action", "From", "Owner", lastColumn);
+  }
+}

@@ -1,0 +1,59 @@
+package org.candour.application.reporting.periodreports;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.learning.Theme;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.time.ReportPeriod;
+
+/** The phrases from which a report's fixed sentences are made. */
+final class Headlines {
+  private Headlines() {}
+
+  /** Returns "no reviews", "1 review" or "2 reviews". */
+  static String count(long number, String noun) {
+    return number == 0 ? "no " + noun + "s" : Plural.count(number, noun);
+  }
+
+  /** Returns "no reviews were", "1 review was" or "2 reviews were". */
+  static String were(long number, String noun) {
+    return count(number, noun) + Plural.choose(number, " was", " were");
+  }
+
+  /** Returns "2 of 3 actions", "all 3 actions", "both actions" or "the only action". */
+  static String share(long part, long total, String noun) {
+    if (part < total) {
+      return part + " of " + Plural.count(total, noun);
+    }
+    return total == 2
+        ? "both " + noun + "s"
+        : Plural.choose(total, "the only " + noun, "all " + Plural.count(total, noun));
+  }
+
+  static String date(LocalDate day) {
+    return day.getDayOfMonth() + " " + ReportPeriod.monthOf(day);
+  }
+
+  static String onDay(LocalDate day) {
+    return "On " + date(day) + ", ";
+  }
+
+  static String pounds(long pence) {
+    return new Value.Money(pence).displayText().replaceFirst("\\.00$", "");
+  }
+
+  /** Names the theme that most reviews found, unless there is a tie or only one review found it. */
+  static Optional<String> leadingTheme(Map<Theme, List<CountedRow>> themes) {
+    int most = themes.values().stream().mapToInt(List::size).max().orElse(0);
+    List<String> names =
+        themes.entrySet().stream()
+            .filter(theme -> theme.getValue().size() == most)
+            .map(theme -> theme.getKey().name())
+            .toList();
+    return most > 1 && names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
+  }
+}

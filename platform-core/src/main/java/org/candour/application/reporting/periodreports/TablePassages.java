@@ -1,0 +1,113 @@
+package org.candour.application.reporting.periodreports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.candour.application.reporting.smallnumbers.Count;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
+
+/** Turns a report's tables into passages for Word and PDF. */
+final class TablePassages {
+  private TablePassages() {}
+
+  static List<Passage> of(ReportTable table) {
+    if (table.isEmpty() || table.layout() == ReportTable.Layout.OMITTED) {
+      return List.of();
+    }
+    List<Passage> passages = new ArrayList<>();
+    if (table.layout() == ReportTable.Layout.SENTENCE) {
+      passages.add(new Passage.Words(table.headline() + "."));
+    } else {
+      passages.add(new Passage.Heading(table.heading()));
+      passages.addAll(body(table));
+    }
+    boolean withheld =
+        table.kind() != ReportTable.Kind.LIST
+            && table.layout() == ReportTable.Layout.STANDARD
+            && table.rows().stream().anyMatch(cells -> cells.contains(Count.WITHHELD.text()));
+    String note =
+        (table.note() + (withheld ? " Numbers that could identify a person are withheld." : ""))
+            .strip();
+    if (!note.isEmpty()) {
+      passages.add(new Passage.Note(note));
+    }
+    return passages;
+  }
+
+  static List<Passage> ofBrief(ReportTable brief) {
+    Passage lead = new Passage.Lead(brief.headline());
+    return brief.lines().isEmpty()
+        ? List.of(lead)
+        : List.of(
+            lead,
+            new Passage.KeyFigures(
+                brief.rows().stream()
+                    .map(cells -> new Passage.KeyFigures.Figure(cells.get(0), cells.get(1)))
+                    .toList()),
+            new Passage.Note(brief.note()));
+  }
+
+  private static List<Passage> body(ReportTable table) {
+    if (table.lines().isEmpty()) {
+      return List.of();
+    }
+    if (table.layout() == ReportTable.Layout.PANELS) {
+      return table.rows().stream().map(TablePassages::panel).toList();
+    }
+    return List.of(
+        table.kind() == ReportTable.Kind.CHART
+            ? bars(table)
+            : new Passage.Table(
+                table.title(),
+                table.columns(),
+                table.rows(),
+                table.layout() == ReportTable.Layout.TOTALLED));
+  }
+
+  /** A chart with a headline has the line that it is about first. */
+  private static Passage bars(ReportTable table) {
+    List<List<String>> rows = table.rows();
+    return new Passage.Bars(
+        table.title(),
+        rows.stream()
+            .filter(cells -> !cells.get(1).equals("0"))
+            .map(
+                cells ->
+                    new Passage.Bars.Bar(
+                        cells.get(0),
+                        ReportTable.number(cells.get(1)).orElse(0),
+                        cells.get(1),
+                        !table.headline().isEmpty() && cells.equals(rows.get(0))))
+            .toList());
+  }
+
+  /** Lays out a line of {@link ReviewLists#published}. */
+  private static Passage panel(List<String> cells) {
+    String findings = cells.get(2);
+    String progress = cells.get(3);
+    List<String> actions = cells.get(4).lines().filter(line -> !line.isBlank()).toList();
+    List<Passage> passages = new ArrayList<>();
+    if (!findings.isEmpty()) {
+      passages.add(
+          new Passage.RunIn(
+              "What we found.",
+              findings
+                  .lines()
+                  .filter(line -> !line.isBlank())
+                  .map(Sentence::withFullStop)
+                  .collect(Collectors.joining(" ", " ", ""))));
+    }
+    if (!progress.isEmpty()) {
+      passages.add(
+          new Passage.RunIn(
+              progress,
+              actions.isEmpty() ? "." : Plural.choose(actions.size(), ":", ", including:")));
+    }
+    if (!actions.isEmpty()) {
+      passages.add(new Passage.Points(actions));
+    }
+    return new Passage.Panel(cells.get(0), "Published " + cells.get(1), passages);
+  }
+}
