@@ -5,7 +5,7 @@
 #foreach($piece in $pieces)
 #if($piece.image.isPresent())
 #set($image = $piece.image.get())
-<w:p><w:r><w:drawing><wp:inline xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"><wp:extent cx="$image.width" cy="$image.height"/><wp:docPr id="$image.id" name="$image.name" descr="$image.description"/><a:graphic xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"><a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/picture"><pic:pic xmlns:pic="http://schemas.openxmlformats.org/drawingml/2006/picture"><pic:nvPicPr><pic:cNvPr id="$image.id" name="${image.name}.png"/><pic:cNvPicPr/></pic:nvPicPr><pic:blipFill><a:blip r:embed="$image.name"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm><a:off x="0" y="0"/><a:ext cx="$image.width" cy="$image.height"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic></wp:inline></w:drawing></w:r></w:p>
+<w:p>#parse('word/image.xml')</w:p>
 #elseif($piece.rows.isEmpty())
 <w:p><w:pPr><w:pStyle w:val="$piece.style"/></w:pPr>#text($piece.lines)</w:p>
 #else

@@ -56,14 +56,43 @@ public record Chart(
   public List<Passage> toPassages() {
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Words(headline + "."));
-    toPicture().ifPresent(passages::add);
+    Optional<Passage> bars = toBars();
+    bars.or(this::toPicture).ifPresent(passages::add);
     if (!note.isEmpty()) {
-      passages.add(new Passage.Words(note));
+      passages.add(new Passage.Note(note));
     }
-    if (!rows.isEmpty()) {
+    if (!rows.isEmpty() && (bars.isEmpty() || columns.size() > 2)) {
       passages.add(new Passage.Table(topic, columns, rows));
     }
     return passages;
+  }
+
+  /** Returns a chart of one count for each row as text and plain bars, which Word can edit. */
+  private Optional<Passage> toBars() {
+    if (!(plot.orElse(null) instanceof StackedBars stacked)
+        || stacked.scale() != StackedBars.Scale.COUNTS
+        || stacked.legend().size() > 1
+        || stacked.bars().size() != rows.size()
+        || stacked.bars().stream().anyMatch(bar -> bar.parts().size() != 1)) {
+      return Optional.empty();
+    }
+    long longest = stacked.bars().stream().mapToLong(Chart::length).max().orElse(0);
+    return Optional.of(
+        new Passage.Bars(
+            topic,
+            stacked.bars().stream()
+                .map(
+                    bar ->
+                        new Passage.Bars.Bar(
+                            bar.label(),
+                            length(bar),
+                            bar.parts().get(0).text(),
+                            length(bar) == longest))
+                .toList()));
+  }
+
+  private static long length(StackedBars.Bar bar) {
+    return Math.round(bar.parts().get(0).value().orElse(0));
   }
 
   /** Returns the picture, with its legend, for a PDF or Word paper. */

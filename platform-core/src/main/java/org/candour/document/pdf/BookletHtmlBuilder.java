@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.document.ControlCharacters;
 import org.candour.document.pdf.Booklet.Body;
@@ -77,12 +78,16 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
 
   /** A complete HTML document with this body. */
   String document(String body) {
+    return document(STYLES, body);
+  }
+
+  String document(String styles, String body) {
     return "<html lang=\"en-GB\"><head><title>"
         + escape(title)
         + "</title><meta name=\"description\" content=\""
         + escape(title)
         + "\"/><style>"
-        + STYLES.replace("{marking}", cssString(marking))
+        + styles.replace("{marking}", cssString(marking))
         + "</style></head><body>"
         + scripts.replaceIn(body)
         + "</body></html>";
@@ -148,7 +153,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
     return out.toString();
   }
 
-  private String warning(List<Passage> passages, String subject) {
+  String warning(List<Passage> passages, String subject) {
     return passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(scripts::canPrint)
         ? ""
         : "<p><strong>Some names or words here are in letters that cannot be printed. Read "
@@ -262,6 +267,10 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   }
 
   static Stream<String> texts(Passage passage) {
+    return PlainPassages.of(passage).flatMap(BookletHtmlBuilder::plainTexts);
+  }
+
+  private static Stream<String> plainTexts(Passage passage) {
     if (passage instanceof Passage.Answer answer) {
       return Stream.of(answer.question(), answer.text());
     }
@@ -316,19 +325,16 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
     return out.toString();
   }
 
-  /** Quotes text as a string for the inline style sheet, keeping only safe characters. */
-  private static String cssString(String text) {
-    StringBuilder out = new StringBuilder("'");
-    text.codePoints()
-        .forEach(
-            codePoint -> {
-              if (Character.isLetterOrDigit(codePoint)
-                  || codePoint == ' '
-                  || codePoint == '-'
-                  || codePoint == ',') {
-                out.appendCodePoint(codePoint);
-              }
-            });
-    return out.append("'").toString();
+  /** Quotes text as a string for the inline style sheet, without letters that the font lacks. */
+  String cssString(String text) {
+    return text.codePoints()
+        .filter(letter -> !Character.isISOControl(letter) && !isInvisible(letter))
+        .filter(letter -> Character.isBmpCodePoint(letter) && scripts.face().canRender(letter))
+        .mapToObj(
+            letter ->
+                Character.isLetterOrDigit(letter)
+                    ? Character.toString(letter)
+                    : String.format(Locale.ROOT, "\\%06x", letter))
+        .collect(Collectors.joining("", "'", "'"));
   }
 }

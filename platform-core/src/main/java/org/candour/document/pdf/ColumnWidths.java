@@ -1,6 +1,8 @@
 package org.candour.document.pdf;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,6 +16,7 @@ final class ColumnWidths {
   /** The page width in characters, the unit of all these constants. */
   private static final int PAGE_WIDTH = 92;
 
+  private static final int REPORT_PAGE_WIDTH = 76;
   private static final int PADDING = 2;
   private static final int LONGEST_WORD = 14;
   private static final int MAX_TEXT_WEIGHT = 200;
@@ -22,6 +25,10 @@ final class ColumnWidths {
 
   /** Returns the column widths as percentages of the page, from the left. */
   static List<Integer> of(Passage.Table table) {
+    return of(table, PAGE_WIDTH);
+  }
+
+  private static List<Integer> of(Passage.Table table, int pageWidth) {
     int columns = table.heads().size();
     int[] least = new int[columns];
     int[] text = new int[columns];
@@ -33,11 +40,26 @@ final class ColumnWidths {
       }
     }
     int taken = Arrays.stream(least).sum();
-    double each = Math.max(0.0, PAGE_WIDTH - taken) / Arrays.stream(text).sum();
+    double each = Math.max(0.0, pageWidth - taken) / Arrays.stream(text).sum();
     return IntStream.range(0, columns)
         .mapToObj(
-            i -> (int) Math.round(100 * (least[i] + each * text[i]) / Math.max(PAGE_WIDTH, taken)))
+            i -> (int) Math.round(100 * (least[i] + each * text[i]) / Math.max(pageWidth, taken)))
         .toList();
+  }
+
+  /** Returns the widths in a report, which add up to 100. */
+  static List<Integer> inReport(Passage.Table table) {
+    List<Integer> widths =
+        new ArrayList<>(of(table, isDense(table) ? PAGE_WIDTH : REPORT_PAGE_WIDTH));
+    int widest = Collections.max(widths);
+    widths.set(
+        widths.indexOf(widest), widest + 100 - widths.stream().mapToInt(Integer::intValue).sum());
+    return widths;
+  }
+
+  /** Whether a report sets the table in small type, so that its words need not be broken. */
+  static boolean isDense(Passage.Table table) {
+    return table.heads().size() > 5;
   }
 
   private static int longestWord(String text) {

@@ -48,6 +48,16 @@ public final class DocxWriter {
           "word/header.xml",
           "word/footer.xml");
 
+  /** The templates that a {@link ReportStyle} replaces. */
+  private static final Map<String, String> REPORT_PARTS =
+      Map.of(
+          "word/document.xml",
+          "report/document.xml",
+          "word/styles.xml",
+          "report/styles.xml",
+          "word/footer.xml",
+          "report/footer.xml");
+
   /** The width between the margins, in twentieths of a point. */
   private static final int TEXT_WIDTH = 9638;
 
@@ -130,7 +140,12 @@ public final class DocxWriter {
     VelocityContext context = new VelocityContext();
     context.put("paper", paper);
     Map<Image, byte[]> images = new LinkedHashMap<>();
-    context.put("pieces", pieces(paper, images));
+    boolean report = paper.isReport();
+    if (report) {
+      context.put("report", new WordReport(paper, images));
+    } else {
+      context.put("pieces", pieces(paper, images));
+    }
     context.put("images", List.copyOf(images.keySet()));
     ReferenceInsertionEventHandler plain =
         (templateContext, reference, value) ->
@@ -144,7 +159,9 @@ public final class DocxWriter {
       ZipEntry entry = new ZipEntry(part);
       entry.setTimeLocal(ENTRY_TIME);
       zip.putNextEntry(entry);
-      templates.getTemplate(FOLDER + part, "UTF-8").merge(context, text);
+      templates
+          .getTemplate(FOLDER + (report ? REPORT_PARTS.getOrDefault(part, part) : part), "UTF-8")
+          .merge(context, text);
       text.flush();
       zip.closeEntry();
     }
@@ -179,7 +196,7 @@ public final class DocxWriter {
             });
     paper.addressBlock().forEach(text -> pieces.add(paragraph("Normal", text)));
     pieces.add(paragraph(paper.isLetter() ? "Subject" : "Heading1", paper.title()));
-    for (Passage passage : paper.passages()) {
+    for (Passage passage : PlainPassages.of(paper.passages())) {
       if (passage instanceof Passage.Words words) {
         pieces.add(paragraph("Normal", words.text()));
       } else if (passage instanceof Passage.Heading heading) {
@@ -212,7 +229,7 @@ public final class DocxWriter {
         Optional.empty());
   }
 
-  private static List<String> lines(String text) {
+  static List<String> lines(String text) {
     return ControlCharacters.toWhitespace(text).lines().toList();
   }
 }

@@ -20,6 +20,9 @@ public record GeneratedPaper(
     List<String> addressBlock,
     Optional<ReportStyle> style) {
 
+  /** The most that is laid out in one piece: about 2,000 table rows. */
+  private static final long MAX_REPORT_COST = 2_500_000;
+
   public GeneratedPaper {
     passages = List.copyOf(passages);
     addressBlock = List.copyOf(addressBlock);
@@ -49,5 +52,10 @@ public record GeneratedPaper(
   /** Whether it is laid out as a letter, whose heading is a subject line. */
   boolean isLetter() {
     return !addressBlock.isEmpty();
+  }
+
+  /** Whether it is set in its style. One too long to lay out in memory is streamed plainly. */
+  boolean isReport() {
+    return style.isPresent() && PrintSize.of(passages).cost() <= MAX_REPORT_COST;
   }
 }

@@ -1,6 +1,8 @@
 package org.candour.document.pdf;
 
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.candour.document.drawing.Drawing;
 
 /**
@@ -41,6 +43,14 @@ public sealed interface Passage {
       figures = List.copyOf(figures);
     }
 
+    /** Returns the figures in rows of up to three. Four make two rows of two. */
+    public List<List<Figure>> rows() {
+      int each = figures.size() == 4 ? 2 : 3;
+      return IntStream.iterate(0, from -> from < figures.size(), from -> from + each)
+          .mapToObj(from -> figures.subList(from, Math.min(from + each, figures.size())))
+          .toList();
+    }
+
     /** Such as "9 of 11" and "decisions were on time". */
     public record Figure(String value, String caption) {}
   }
@@ -56,6 +66,21 @@ public sealed interface Passage {
   record Bars(String name, List<Bar> bars) implements Passage {
     public Bars {
       bars = List.copyOf(bars);
+    }
+
+    /** Returns a bar's share of the plot's width, which leaves room for the text after it. */
+    public int percent(Bar bar) {
+      if (bar.length() <= 0) {
+        return 0;
+      }
+      long longest = bars.stream().mapToLong(Bar::length).max().orElseThrow();
+      int text =
+          bars.stream()
+              .filter(each -> each.length() > 0)
+              .mapToInt(each -> each.text().length())
+              .max()
+              .orElseThrow();
+      return (int) Math.max(1, Math.max(40, 94 - text * 5 / 2) * bar.length() / longest);
     }
 
     /** One bar, followed by {@code text}. A withheld number has no length. */
@@ -98,6 +123,13 @@ public sealed interface Passage {
    */
   record Table(String name, List<String> heads, List<List<String>> rows, boolean totalled)
       implements Passage {
+    private static final Pattern NUMBER =
+        Pattern.compile(
+            "[-−+]?£?\\d[\\d,.]*%?( of [\\d,]+)?( \\(.{1,20}\\))?( (working )?(day|week|month)s?)?");
+
+    /** What may stand in for a number, such as "Withheld" or "Fewer than 5". */
+    private static final Pattern NO_NUMBER = Pattern.compile("(\\D{1,20}\\d?)?");
+
     public Table(String name, List<String> heads, List<List<String>> rows) {
       this(name, heads, rows, false);
     }
@@ -105,6 +137,29 @@ public sealed interface Passage {
     public Table {
       heads = List.copyOf(heads);
       rows = rows.stream().map(List::copyOf).toList();
+    }
+
+    /** Returns the text of a cell, which is empty beyond the end of a short row. */
+    public String cell(int row, int column) {
+      return column < rows.get(row).size() ? rows.get(row).get(column) : "";
+    }
+
+    public boolean isTotal(int row) {
+      return totalled && row == rows.size() - 1;
+    }
+
+    /** Returns whether each column holds numbers or money. The first holds the rows' headings. */
+    public List<Boolean> numericColumns() {
+      return IntStream.range(0, heads.size())
+          .mapToObj(column -> column > 0 && isNumeric(column))
+          .toList();
+    }
+
+    private boolean isNumeric(int column) {
+      List<String> cells =
+          IntStream.range(0, rows.size()).mapToObj(row -> cell(row, column)).toList();
+      return cells.stream().anyMatch(NUMBER.asMatchPredicate())
+          && cells.stream().allMatch(NUMBER.asMatchPredicate().or(NO_NUMBER.asMatchPredicate()));
     }
 
     @Override

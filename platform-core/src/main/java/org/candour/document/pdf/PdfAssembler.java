@@ -144,11 +144,14 @@ final class PdfAssembler {
   /**
    * Numbers the pages and ends the file.
    *
-   * @param pageLabel the text before each page number, such as "Page"
+   * @param pageLabel the text before each page number, such as "Page"; empty if the pages have
+   *     their own numbers
    */
   void finish(String pageLabel, List<Bookmark> bookmarks) throws IOException {
     for (int i = 0; i < pages.size(); i++) {
-      writeFooter(pages.get(i), pageLabel + " " + (i + 1) + " of " + pages.size());
+      writeFooter(
+          pages.get(i),
+          pageLabel.isEmpty() ? "" : pageLabel + " " + (i + 1) + " of " + pages.size());
     }
     for (PDFont font : fonts.all()) {
       font.subset();

@@ -82,4 +82,11 @@ public final class PdfPrinter {
           .print(paper);
     }
   }
+
+  ReportPages paginate(GeneratedPaper paper) throws IOException {
+    try (Typeface.Fonts fonts = face.load()) {
+      return ReportPages.of(
+          paper, new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts);
+    }
+  }
 }

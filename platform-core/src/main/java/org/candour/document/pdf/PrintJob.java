@@ -56,6 +56,10 @@ final class PrintJob {
   }
 
   void print(GeneratedPaper paper) throws IOException {
+    if (paper.isReport()) {
+      printReport(paper);
+      return;
+    }
     printText(markup.opening(paper), new TextFlow("h2", paper.passages()), true, share -> {});
     pdf.finish("Page", List.of());
   }
@@ -86,6 +90,25 @@ final class PrintJob {
     int frontPages = printFront(booklet, places);
     pdf.finish(booklet.number(), bookmarks);
     return new Printed(pdf.pageCount(), shifted(places, frontPages));
+  }
+
+  private void printReport(GeneratedPaper paper) throws IOException {
+    String html = ReportHtml.of(paper, markup, ReportPages.of(paper, markup, fonts).numbers());
+    try (Segment segment = new Segment(html, fonts);
+        PDDocument pages = segment.paint()) {
+      pdf.describeAs(pages);
+      pdf.append(pages);
+      pdf.finish(
+          "",
+          ReportBlock.of(paper.passages()).stream()
+              .filter(block -> block.level() == 1 && !block.title().isEmpty())
+              .map(
+                  block ->
+                      new Bookmark(
+                          block.number() + block.title(),
+                          pdf.destination(segment.firstPageOf(block.id()))))
+              .toList());
+    }
   }
 
   private static long cost(Part part) {

@@ -32,7 +32,7 @@ public record PrintSize(long rows, long cells, long characters, long longestBloc
     long cells = 0;
     long characters = 0;
     long longest = 0;
-    for (Passage passage : passages) {
+    for (Passage passage : PlainPassages.of(passages)) {
       List<List<String>> blocks =
           passage instanceof Passage.Table table
               ? table.rows()

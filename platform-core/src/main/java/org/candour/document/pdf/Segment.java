@@ -47,6 +47,14 @@ final class Segment implements AutoCloseable {
     return pageAt(box.getAbsY() + box.getHeight() - 1);
   }
 
+  /** As {@link #lastPageOf}, without its bottom margin, which may reach the next page. */
+  int lastPageOfContent(String id) {
+    Box box = box(id);
+    int margin =
+        (int) box.getMargin(renderer.getSharedContext().newLayoutContextInstance()).bottom();
+    return pageAt(box.getAbsY() + box.getHeight() - margin - 1);
+  }
+
   /** The height in points of the element with this id. */
   float heightOf(String id) {
     return box(id).getHeight() / renderer.getDotsPerPoint();

@@ -27,7 +27,7 @@ final class TextFlow {
   /** A question is one level below the heading before it, so a screen reader skips no level. */
   TextFlow(String questionLevel, List<Passage> passages) {
     String level = questionLevel;
-    for (Passage passage : passages) {
+    for (Passage passage : PlainPassages.of(passages)) {
       if (passage instanceof Passage.Table table && !table.rows().isEmpty()) {
         List<Integer> widths = ColumnWidths.of(table);
         for (int row = 0; row < table.rows().size(); row++) {
@@ -137,7 +137,7 @@ final class TextFlow {
     }
   }
 
-  private static void element(StringBuilder out, String name, String attributes, String text) {
+  static void element(StringBuilder out, String name, String attributes, String text) {
     out.append('<').append(name).append(attributes).append('>').append(escape(text));
     out.append("</").append(name).append('>');
   }

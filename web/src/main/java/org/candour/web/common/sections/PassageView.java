@@ -5,23 +5,32 @@ import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.Passage;
 import org.candour.web.common.SafeHtml;
 
-/** One passage of a section on a page: a paragraph, a table or a drawing. The rest is empty. */
-public record PassageView(
-    String subheading, String body, List<Passage.Table> tables, List<SafeHtml> drawings) {
-
+/** One passage of a report on a page, for {@code sections/passages.vm}. */
+public record PassageView(Passage content) {
   public static List<PassageView> of(SectionedDocument.Section section) {
-    return section.passages().stream().map(PassageView::of).toList();
+    return of(section.passages());
   }
 
-  private static PassageView of(Passage passage) {
-    if (passage instanceof Passage.Table table) {
-      return new PassageView("", "", List.of(table), List.of());
-    }
-    if (passage instanceof Passage.Picture picture) {
-      return new PassageView("", "", List.of(), List.of(new SafeHtml(picture.drawing().toSvg())));
-    }
-    return passage instanceof Passage.Answer answer
-        ? new PassageView(answer.question(), answer.text(), List.of(), List.of())
-        : new PassageView("", ((Passage.Words) passage).text(), List.of(), List.of());
+  /** A page has no page numbers, so a list of contents is left out. */
+  public static List<PassageView> of(List<Passage> passages) {
+    return passages.stream()
+        .filter(passage -> !(passage instanceof Passage.Contents))
+        .map(PassageView::new)
+        .toList();
+  }
+
+  /** The name by which the template chooses its markup. */
+  public String kind() {
+    return content.getClass().getSimpleName();
+  }
+
+  public List<PassageView> children() {
+    return content instanceof Passage.Panel panel ? of(panel.passages()) : List.of();
+  }
+
+  public List<SafeHtml> drawings() {
+    return content instanceof Passage.Picture picture
+        ? List.of(new SafeHtml(picture.drawing().toSvg()))
+        : List.of();
   }
 }

@@ -1,0 +1,52 @@
+package org.candour.document.pdf;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Rewrites a report's own kinds of passage as paragraphs, headings, lists and tables, so that
+ * nothing is lost where there is no {@link ReportStyle}.
+ */
+public final class PlainPassages {
+  private PlainPassages() {}
+
+  public static List<Passage> of(List<Passage> passages) {
+    return passages.stream().flatMap(PlainPassages::of).toList();
+  }
+
+  static Stream<Passage> of(Passage passage) {
+    if (passage instanceof Passage.Chapter chapter) {
+      return Stream.of(new Passage.Heading(chapter.text()));
+    }
+    if (passage instanceof Passage.Lead lead) {
+      return words(lead.text());
+    }
+    if (passage instanceof Passage.Note note) {
+      return words(note.text());
+    }
+    if (passage instanceof Passage.RunIn runIn) {
+      return words(runIn.bold() + runIn.rest());
+    }
+    if (passage instanceof Passage.KeyFigures key) {
+      return key.figures().stream()
+          .flatMap(figure -> words(figure.value() + " " + figure.caption()));
+    }
+    if (passage instanceof Passage.Panel panel) {
+      return Stream.concat(
+          Stream.of(panel.title(), panel.detail()).flatMap(PlainPassages::words),
+          of(panel.passages()).stream());
+    }
+    if (passage instanceof Passage.Bars chart) {
+      List<List<String>> rows =
+          chart.bars().stream().map(bar -> List.of(bar.label(), bar.text())).toList();
+      return rows.isEmpty()
+          ? Stream.empty()
+          : Stream.of(new Passage.Table(chart.name(), List.of(chart.name(), "Number"), rows));
+    }
+    return passage instanceof Passage.Contents ? Stream.empty() : Stream.of(passage);
+  }
+
+  private static Stream<Passage> words(String text) {
+    return text.isEmpty() ? Stream.empty() : Stream.of(new Passage.Words(text));
+  }
+}

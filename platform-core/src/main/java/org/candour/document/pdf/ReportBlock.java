@@ -1,0 +1,120 @@
+package org.candour.document.pdf;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A passage in its place in a report. The PDF and Word both lay out these, so that they number,
+ * nest and keep together the same things.
+ *
+ * @param level the depth of its heading below the report's title, from 1
+ * @param number such as "3. " for a numbered chapter, otherwise empty
+ * @param keepWithNext whether it introduces the next block, and so must share its page
+ */
+public record ReportBlock(
+    String id, Passage passage, int level, String number, boolean keepWithNext) {
+  private static final int SHORT_TEXT = 1_200;
+  private static final int SHORT_LIST = 10;
+
+  static List<ReportBlock> of(List<Passage> all) {
+    boolean numbered =
+        all.stream()
+            .anyMatch(passage -> passage instanceof Passage.Chapter chapter && chapter.numbered());
+    List<Passage> passages =
+        all.stream()
+            .filter(passage -> hasContent(passage, numbered))
+            .map(ReportBlock::orNoEntries)
+            .toList();
+    List<ReportBlock> blocks = new ArrayList<>();
+    int chapters = 0;
+    int headingLevel = 1;
+    int depth = 0;
+    for (int i = 0; i < passages.size(); i++) {
+      Passage passage = passages.get(i);
+      String number = "";
+      int level = depth + 1;
+      if (passage instanceof Passage.Chapter chapter) {
+        number = chapter.numbered() ? ++chapters + ". " : "";
+        headingLevel = 2;
+        level = 1;
+        depth = level;
+      } else if (passage instanceof Passage.Heading || passage instanceof Passage.Contents) {
+        level = headingLevel;
+        depth = level;
+      }
+      blocks.add(new ReportBlock("b" + i, passage, level, number, introducesNext(passages, i)));
+    }
+    return blocks;
+  }
+
+  private static boolean hasContent(Passage passage, boolean numbered) {
+    return passage instanceof Passage.Contents
+        ? numbered
+        : BookletHtmlBuilder.texts(passage).anyMatch(text -> !text.isBlank());
+  }
+
+  /** A table with only a header row is not a table to a screen reader. */
+  private static Passage orNoEntries(Passage passage) {
+    return passage instanceof Passage.Table table && table.rows().isEmpty()
+        ? new Passage.Words("There are no entries.")
+        : passage;
+  }
+
+  private static boolean introducesNext(List<Passage> passages, int index) {
+    if (index + 1 == passages.size() || passages.get(index + 1) instanceof Passage.Chapter) {
+      return false;
+    }
+    Passage passage = passages.get(index);
+    Passage next = passages.get(index + 1);
+    boolean caption =
+        passage instanceof Passage.Words
+            || passage instanceof Passage.RunIn
+            || passage instanceof Passage.Note;
+    boolean figure =
+        next instanceof Passage.Picture
+            || next instanceof Passage.Bars
+            || next instanceof Passage.Table
+            || next instanceof Passage.Points;
+    return passage instanceof Passage.Chapter
+        || passage instanceof Passage.Heading
+        || (caption && figure && isShort(passage));
+  }
+
+  /** The name by which a template chooses its layout. */
+  public String kind() {
+    return passage.getClass().getSimpleName();
+  }
+
+  /** Whether it is small enough never to be split between pages. */
+  public boolean isShort() {
+    return isShort(passage);
+  }
+
+  private static boolean isShort(Passage passage) {
+    PrintSize size = PrintSize.of(List.of(passage));
+    return size.characters() <= SHORT_TEXT && size.rows() <= SHORT_LIST;
+  }
+
+  /** The text of a chapter or heading, without its number. Empty for other kinds. */
+  public String title() {
+    if (passage instanceof Passage.Chapter chapter) {
+      return chapter.text();
+    }
+    return passage instanceof Passage.Heading heading ? heading.text() : "";
+  }
+
+  public String rowId(int row) {
+    return id + "r" + row;
+  }
+
+  /** The blocks inside a panel. */
+  public List<ReportBlock> children() {
+    if (!(passage instanceof Passage.Panel panel)) {
+      return List.of();
+    }
+    int below = panel.title().isEmpty() ? level : level + 1;
+    return of(panel.passages()).stream()
+        .map(child -> new ReportBlock(id + child.id, child.passage, below, "", child.keepWithNext))
+        .toList();
+  }
+}

@@ -1,0 +1,77 @@
+## One ReportBlock. In the context: block, and the style ids heading and minor.
+#set($passage = $block.passage())
+#set($kind = $block.kind())
+#if($kind == 'Chapter' && $passage.numbered())
+<w:p><w:pPr>#flow('Heading1' true $block.id())</w:pPr><w:bookmarkStart w:id="$foreach.index" w:name="_Toc$block.id()"/>#run($block.number().concat($block.title()) false)<w:bookmarkEnd w:id="$foreach.index"/></w:p>
+#elseif($kind == 'Chapter')
+#paragraph('Unnumbered' true $block.id() $block.title())
+#elseif($kind == 'Heading')
+#paragraph($heading true $block.id() $block.title())
+#elseif($kind == 'Contents')
+#paragraph($heading true $block.id() 'Contents')
+#foreach($chapter in $report.contents())
+<w:p><w:pPr>#flow('TOC1' $foreach.hasNext '')</w:pPr>#if($foreach.first)#startField('TOC \o "1-1" \h \z')#end
+<w:hyperlink w:anchor="_Toc$chapter.id()">#run($chapter.number() true)#run($chapter.title() false)<w:r><w:tab/></w:r>#startField("PAGEREF _Toc$chapter.id() \h")<w:r><w:t>$report.page($chapter)</w:t></w:r>#field('end')</w:hyperlink>
+#if($foreach.last)#field('end')#end</w:p>
+#end
+#elseif($kind == 'Words')
+#paragraph('Normal' $block.keepWithNext() $block.id() $passage.text())
+#elseif($kind == 'RunIn')
+<w:p><w:pPr>#flow('Normal' $block.keepWithNext() $block.id())</w:pPr>#run($passage.bold() true)#run($passage.rest() false)</w:p>
+#elseif($kind == 'Answer')
+#paragraph($minor true $block.id() $passage.question())
+#if($passage.text() != '')#paragraph('Normal' false '' $passage.text())#end
+#elseif($kind == 'Points')
+#foreach($point in $passage.texts())#if($foreach.first)#paragraph('ListBullet' false $block.id() $point)#else#paragraph('ListBullet' false '' $point)#end#end
+#elseif($kind == 'Picture')
+#set($image = $report.picture($block))
+<w:p><w:pPr>#flow('Normal' false $block.id())</w:pPr>#parse('word/image.xml')</w:p>
+#elseif($kind == 'KeyFigures')
+#gapStartingPage($block.id())
+#foreach($figures in $passage.rows())
+#set($widths = $report.equalWidths($figures.size()))
+<w:tbl>#grid($widths 160 200)<w:tr><w:trPr><w:cantSplit/></w:trPr>
+#foreach($figure in $figures)
+<w:tc><w:tcPr><w:tcW w:w="$widths.get(0)" w:type="dxa"/>#if(!$foreach.first)<w:tcBorders>#rule('left' 48 'FFFFFF')</w:tcBorders>#end#fill('E8F1F8')</w:tcPr>#paragraph('KeyFigure' false '' $figure.value())#paragraph('Normal' false '' $figure.caption())</w:tc>
+#end
+</w:tr></w:tbl>#gap()
+#end
+#elseif($kind == 'Panel')
+#gapStartingPage($block.id())
+<w:tbl>#grid([9866] 140 240)<w:tr>#if($block.isShort())<w:trPr><w:cantSplit/></w:trPr>#end<w:tc><w:tcPr><w:tcW w:w="9866" w:type="dxa"/><w:tcBorders>#rule('left' 32 '1D70B8')</w:tcBorders>#fill('F4F8FB')</w:tcPr>
+#if($passage.title() != '')
+<w:p><w:pPr><w:pStyle w:val="$minor"/><w:keepNext w:val="0"/></w:pPr>#run($passage.title() false)<w:r><w:rPr><w:b w:val="0"/><w:color w:val="484949"/><w:sz w:val="19"/></w:rPr><w:t xml:space="preserve">  $passage.detail()</w:t></w:r></w:p>
+#elseif($passage.detail() != '')
+#paragraph('Note' false '' $passage.detail())
+#end
+#foreach($block in $block.children())#parse('word/report/block.xml')#end
+</w:tc></w:tr></w:tbl>#gap()
+#elseif($kind == 'Bars')
+## A bar is a shaded tab, so dragging its tab stop changes its length.
+<w:tbl>#grid([4144, 5722] 0 0 $passage.name())
+#foreach($bar in $passage.bars())
+#set($together = $block.isShort() && $foreach.hasNext)
+#set($length = $passage.percent($bar) * 57)
+<w:tr><w:trPr><w:cantSplit/></w:trPr><w:tc><w:tcPr><w:tcW w:w="4144" w:type="dxa"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together $block.rowId($foreach.index))<w:ind w:right="160"/></w:pPr>#run($bar.label() false)</w:p></w:tc>
+<w:tc><w:tcPr><w:tcW w:w="5722" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:tabs><w:tab w:val="left" w:pos="$length"/></w:tabs></w:pPr>
+#if($length > 0)<w:r><w:rPr><w:sz w:val="26"/>#if($bar.emphasised())#fill('0F385C')#else#fill('8EB8DC')#end</w:rPr><w:tab/></w:r>#end#run('  ' false)#run($bar.text() true)</w:p></w:tc></w:tr>
+#end
+</w:tbl>#gap()
+#elseif($kind == 'Table')
+#set($widths = $report.widths($passage))
+#set($numeric = $passage.numericColumns())
+#set($cellStyle = $report.cellStyle($passage))
+#set($short = $block.isShort())
+#gapStartingPage($block.rowId(0))
+<w:tbl>#grid($widths 0 0 $passage.name())
+<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($head in $passage.heads())#cell($foreach.index $head true true '')#end</w:tr>
+#foreach($cells in $passage.rows())
+#set($row = $foreach.index)
+#set($together = $short && $foreach.hasNext)
+#if($foreach.first)#set($rowId = '')#else#set($rowId = $block.rowId($row))#end
+<w:tr>#if($report.fitsOnPage($cells))<w:trPr><w:cantSplit/></w:trPr>#end#foreach($head in $passage.heads())#cell($foreach.index $passage.cell($row, $foreach.index) $passage.isTotal($row) $together $rowId)#end</w:tr>
+#end
+</w:tbl>#gap()
+#else
+#paragraph($kind $block.keepWithNext() $block.id() $passage.text())
+#end
