@@ -48,11 +48,11 @@
 </w:tc></w:tr></w:tbl>#gap()
 #elseif($kind == 'Bars')
 ## A bar is a shaded tab, so dragging its tab stop changes its length.
-<w:tbl>#grid([4144, 5722] 0 0 $passage.name())
 #foreach($bar in $passage.bars())
+#@tablePart($block.rowId($foreach.index) $foreach.first)#grid([4144, 5722] 0 0 $passage.name())#end
 #set($together = $block.isShort() && $foreach.hasNext)
 #set($length = $passage.percent($bar) * 57)
-<w:tr><w:trPr><w:cantSplit/></w:trPr><w:tc><w:tcPr><w:tcW w:w="4144" w:type="dxa"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together $block.rowId($foreach.index))<w:ind w:right="160"/></w:pPr>#run($bar.label() false)</w:p></w:tc>
+<w:tr><w:trPr><w:cantSplit/></w:trPr><w:tc><w:tcPr><w:tcW w:w="4144" w:type="dxa"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:ind w:right="160"/></w:pPr>#run($bar.label() false)</w:p></w:tc>
 <w:tc><w:tcPr><w:tcW w:w="5722" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:tabs><w:tab w:val="left" w:pos="$length"/></w:tabs></w:pPr>
 #if($length > 0)<w:r><w:rPr><w:sz w:val="26"/>#if($bar.emphasised())#fill('0F385C')#else#fill('8EB8DC')#end</w:rPr><w:tab/></w:r>#end#run('  ' false)#run($bar.text() true)</w:p></w:tc></w:tr>
 #end
@@ -62,14 +62,13 @@
 #set($numeric = $passage.numericColumns())
 #set($cellStyle = $report.cellStyle($passage))
 #set($short = $block.isShort())
-#gapStartingPage($block.rowId(0))
-<w:tbl>#grid($widths 0 0 $passage.name())
-<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($head in $passage.heads())#cell($foreach.index $head true true '')#end</w:tr>
 #foreach($cells in $passage.rows())
 #set($row = $foreach.index)
 #set($together = $short && $foreach.hasNext)
-#if($foreach.first)#set($rowId = '')#else#set($rowId = $block.rowId($row))#end
-<w:tr>#if($report.fitsOnPage($cells))<w:trPr><w:cantSplit/></w:trPr>#end#foreach($head in $passage.heads())#cell($foreach.index $passage.cell($row, $foreach.index) $passage.isTotal($row) $together $rowId)#end</w:tr>
+#@tablePart($block.rowId($row) $foreach.first)#grid($widths 0 0 $passage.name())
+<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($head in $passage.heads())#cell($foreach.index $head true true)#end</w:tr>
+#end
+<w:tr>#if($report.fitsOnPage($cells))<w:trPr><w:cantSplit/></w:trPr>#end#foreach($head in $passage.heads())#cell($foreach.index $passage.cell($row, $foreach.index) $passage.isTotal($row) $together)#end</w:tr>
 #end
 </w:tbl>#gap()
 #else
