@@ -90,7 +90,7 @@ public class DemoPartnershipWriter {
                 clock)
             .seed(new TenantUser(partnership, seeder.manager(partnership).person()));
       }
-      new DemoReports(casework.matters(), casework.periodReports(), clock, attachments)
+      new DemoReports(casework.matters(), casework.periodReports(), clock, attachments, seeder)
           .seed(partnership);
     } catch (IllegalStateException refused) {
       stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
@@ -34,13 +33,16 @@ public class DemoReports {
   private final PeriodReportService reports;
   private final InstantSource clock;
   private final AttachmentService attachments;
+  private final DemoSeeder seeder;
 
   @Inject
   public DemoReports(
       MatterService matters,
       PeriodReportService reports,
       InstantSource clock,
-      AttachmentService attachments) {
+      AttachmentService attachments,
+      DemoSeeder seeder) {
+    this.seeder = seeder;
     this.matters = matters;
     this.reports = reports;
     this.clock = clock;
@@ -50,6 +52,11 @@ public class DemoReports {
   /** Throws if anything is refused. */
   void seed(PartnershipId partnership) {
     JsonNode data = DemoDataFiles.read("reports");
+    List<String> refused =
+        seeder.runScripts(partnership, data.path("records").path(partnership.value()));
+    if (!refused.isEmpty()) {
+      throw new IllegalStateException(String.join(" ", refused));
+    }
     DemoDataFiles.itemsOf(partnership, data.path("reports"))
         .forEach(report -> seed(report, data.path("texts")));
   }
@@ -74,39 +81,35 @@ public class DemoReports {
 
     ReportKey key =
         reports.keyOf(unit, ((Outcome.Done<CaseView>) opened).result().reference()).orElseThrow();
-    List<PeriodReportCommand> commands = new ArrayList<>();
+    report.path("writes").forEach(section -> write(unit, key, section.asText(), texts));
     report
-        .path("writes")
-        .forEach(
-            section ->
-                commands.add(
-                    new PeriodReportCommand.WriteSection(
-                        section.asText(), texts.path(section.asText()).asText(), 0)));
+        .path("written by")
+        .forEachEntry(
+            (section, person) -> {
+              PersonId author = new PersonId(person.asText());
+              execute(unit, key, new PeriodReportCommand.RequestSection(section, author, due));
+              write(new TenantUser(unit.partnership(), author), key, section, texts);
+            });
     report
         .path("requests")
-        .properties()
-        .forEach(
-            request ->
-                commands.add(
+        .forEachEntry(
+            (section, person) ->
+                execute(
+                    unit,
+                    key,
                     new PeriodReportCommand.RequestSection(
-                        request.getKey(), new PersonId(request.getValue().asText()), due)));
-    commands.forEach(
-        command ->
-            DemoScriptRunner.requireSuccess(
-                reports.execute(unit, key, command, CommandOptions.now())));
-    for (Map.Entry<String, JsonNode> section : report.path("written by").properties()) {
-      TenantUser author =
-          new TenantUser(unit.partnership(), new PersonId(section.getValue().asText()));
-      DemoScriptRunner.requireSuccess(
-          reports.execute(
-              author,
-              key,
-              new PeriodReportCommand.WriteSection(
-                  section.getKey(), texts.path(section.getKey()).asText(), 0),
-              CommandOptions.now()));
-    }
+                        section, new PersonId(person.asText()), due)));
     if (report.path("sent").asBoolean()) {
       DemoScriptRunner.requireSuccess(reports.send(unit, key, attachments, CommandOptions.now()));
     }
+  }
+
+  private void execute(TenantUser user, ReportKey key, PeriodReportCommand command) {
+    DemoScriptRunner.requireSuccess(reports.execute(user, key, command, CommandOptions.now()));
+  }
+
+  private void write(TenantUser user, ReportKey key, String section, JsonNode texts) {
+    execute(
+        user, key, new PeriodReportCommand.WriteSection(section, texts.path(section).asText(), 0));
   }
 }

@@ -6,17 +6,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.Period;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.domain.time.WorkingCalendar;
 
 /**
  * Resolves relative dates in a demo script: {@code T-3} is three working days before the first
  * start, and {@code T+2 10:00} is 10:00 London time two working days after it. {@code P2Y4M} is two
- * years and four months before it, so that ages stay the same.
+ * years and four months before it, so that ages stay the same. {@code $last-year} names the last
+ * financial year.
  */
 record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
   private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
@@ -50,6 +53,9 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
     }
     if (PERIOD.matcher(text).matches()) {
       return today.minus(Period.parse(text)).toString();
+    }
+    if (text.equals("$last-year")) {
+      return ReportPeriod.containing(today, Month.APRIL, ReportPeriod.YEAR).previous().label();
     }
     return text.startsWith("$") ? named.getOrDefault(text, text) : text;
   }

@@ -229,7 +229,7 @@ public class DemoSeeder {
         partnership, DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("audits")));
   }
 
-  private List<String> runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {
+  List<String> runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {
     return runScripts(partnership, provisioner.framework(partnership), scripts);
   }
 

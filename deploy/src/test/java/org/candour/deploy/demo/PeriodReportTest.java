@@ -264,7 +264,8 @@ class PeriodReportTest {
                     casework.matters(),
                     casework.periodReports(),
                     casework::now,
-                    fixture.attachments)
+                    fixture.attachments,
+                    fixture.demo.seeder)
                 ::seed);
 
     assertThat(view(MK, new ReportKey(ANNUAL, "2025-04")).gaps().toString())

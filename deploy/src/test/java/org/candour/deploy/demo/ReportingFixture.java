@@ -36,7 +36,7 @@ final class ReportingFixture implements AutoCloseable {
   final PublicPageService publicPage;
 
   private final TemplateRenderer templates = new TemplateRenderer();
-  private final DemoFixture demo;
+  final DemoFixture demo;
   private int imported;
 
   /** Opens one partnership with its demo cases, and others with their people only. */

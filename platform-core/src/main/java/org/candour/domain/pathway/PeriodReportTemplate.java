@@ -2,11 +2,10 @@ package org.candour.domain.pathway;
 
 import java.time.LocalDate;
 import java.time.Month;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.domain.body.Post;
 import org.candour.domain.time.ReportPeriod;
 
 /**
@@ -75,13 +74,15 @@ public record PeriodReportTemplate(
     }
 
     /**
-     * Whether its author is a scrutineer or an independent chair, so that nobody else may write it.
+     * Whether its author is a scrutineer, or a chair who audits decisions, so that nobody else may
+     * write it.
      */
-    public boolean isIndependent(Map<String, Post> posts) {
+    public boolean isForScrutineer(Collection<String> scrutinyPosts, List<ReviewType> matters) {
       return author.orElse(null) instanceof Owner.HolderOf holder
-          && Optional.ofNullable(posts.get(holder.post()))
-              .filter(post -> post.scrutineer() || post.independentChair())
-              .isPresent();
+          && (scrutinyPosts.contains(holder.post())
+              || matters.stream()
+                  .flatMap(type -> ScrutinyRules.reportStep(type).stream())
+                  .anyMatch(step -> step.owner().equals(holder)));
     }
   }
 

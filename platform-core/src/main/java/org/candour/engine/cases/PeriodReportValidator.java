@@ -1,13 +1,8 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
-import java.util.Optional;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.ReportEvent;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.validation.ValidationResult;
 
@@ -21,12 +16,10 @@ record PeriodReportValidator(
           Reason.integrity("basis", "Work on a report cannot be recorded for an earlier date."));
     } else if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireDraft(saved.section());
-      Optional<Owner> independent = independentAuthor(saved.section());
-      if (independent.isPresent()) {
-        if (!mayWriteAs(independent.get(), context.proposal().by().person())) {
+      if (isForScrutineer(saved.section())) {
+        if (!context.authority().scrutinises(context.proposal().by().person())) {
           result.addViolation(
-              Reason.authority(
-                      "Only " + independent.get().displayText() + " can write this section.")
+              Reason.authority("Only the scrutineer can write this section.")
                   .withRemedy("Request it from them."));
         }
       } else if (!status
@@ -74,34 +67,23 @@ record PeriodReportValidator(
       result.addViolation(
           Reason.input("author", "Select a person with a role in the partnership."));
     }
-    independentAuthor(request.section())
-        .filter(author -> !mayWriteAs(author, request.author()))
-        .ifPresent(
-            author ->
-                result.addViolation(
-                    Reason.input(
-                        "author",
-                        "Select "
-                            + author.displayText()
-                            + ". Nobody else can write this section.")));
+    if (isForScrutineer(request.section()) && !context.authority().scrutinises(request.author())) {
+      result.addViolation(
+          Reason.input("author", "Select the scrutineer. Nobody else can write this section."));
+    }
     if (request.due().isBefore(today)) {
       result.addViolation(Reason.input("due", "The due date must be today or in the future."));
     }
   }
 
-  private Optional<Owner> independentAuthor(String id) {
+  private boolean isForScrutineer(String id) {
     return status
         .template()
         .section(id)
-        .filter(section -> section.isIndependent(context.framework().posts()))
-        .flatMap(PeriodReportTemplate.Section::author);
-  }
-
-  private boolean mayWriteAs(Owner author, PersonId person) {
-    return context.authority().isScrutineer(person)
-        || author.isHeldBy(
-            person,
-            context.authority().day(),
-            context.framework().seats(context.authority().appointments(), Facts.none()));
+        .filter(
+            section ->
+                section.isForScrutineer(
+                    context.framework().scrutinyPosts(), context.framework().matterTypes()))
+        .isPresent();
   }
 }

@@ -205,7 +205,7 @@ final class CaseQuotations {
         check.search(
             text,
             SearchScope.ofPublic(row.imported() ? CaseIdentifiers.none() : source(row).details()));
-    return purpose != DraftPurpose.RELEASE && today.canOpen(row)
+    return (purpose != DraftPurpose.RELEASE && today.canOpen(row))
         ? matches.shown().isEmpty()
         : matches.isEmpty();
   }

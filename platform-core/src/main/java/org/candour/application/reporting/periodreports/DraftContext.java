@@ -15,6 +15,7 @@ import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
@@ -28,6 +29,9 @@ final class DraftContext {
   final Figures figures;
   final CaseQuotations quotations;
 
+  /** Whether outcomes must be hidden, because the caller is auditing a blind sample. */
+  final boolean blind;
+
   private final ReviewSummaries today;
   private final DraftPurpose purpose;
   private final List<PeriodReportView.Gap> gaps = new ArrayList<>();
@@ -40,6 +44,7 @@ final class DraftContext {
     this.today = today;
     this.purpose = purpose;
     figures = Figures.of(request.caller().framework(), today, period);
+    blind = purpose != DraftPurpose.RELEASE && new ReviewSummaryQuery(request).isAuditingBlind();
     quotations = new CaseQuotations(request, today, purpose);
   }
 

@@ -2,10 +2,20 @@ package org.candour.application.reporting.periodreports;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Sentence;
 
 /** The tables of a report's sections and its summary, worked out as at the end of its period. */
 record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) {
+
+  private static final Set<PeriodReportTemplate.Listing> OUTCOMES =
+      Set.of(
+          PeriodReportTemplate.Listing.DECISIONS,
+          PeriodReportTemplate.Listing.CONCLUDED_REVIEWS,
+          PeriodReportTemplate.Listing.OPEN_REVIEWS,
+          PeriodReportTemplate.Listing.COSTS);
 
   static DraftedTables of(
       DraftContext draft,
@@ -35,6 +45,12 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       DraftContext draft,
       PeriodReportTemplate.Section section,
       PeriodReportTemplate.Listing listing) {
+    if (draft.blind && OUTCOMES.contains(listing)) {
+      return List.of(
+          new TableDraft(draft, section, listing.keyword(), Sentence.capitalise(listing.keyword()))
+              .ifEmpty(Measure.HIDDEN_WHILE_BLIND)
+              .list("", ReportTable.Layout.STANDARD));
+    }
     StatisticTables statistics = new StatisticTables(draft, section, draft.figures(section));
     ReviewLists reviews = new ReviewLists(draft, section, statistics.figures());
     ActionLists actions = new ActionLists(draft, section, statistics.figures());

@@ -166,22 +166,21 @@ record LocatedReport(
         : PeriodReportView.State.APPROVED;
   }
 
-  boolean isIndependent(String id) {
+  boolean isForScrutineer(String id) {
     return template
         .section(id)
-        .filter(section -> section.isIndependent(request.caller().framework().posts()))
+        .filter(
+            section ->
+                section.isForScrutineer(
+                    request.caller().framework().scrutinyPosts(),
+                    request.caller().framework().matterTypes()))
         .isPresent();
   }
 
   boolean canWrite(String section) {
     return isDraft()
-        && (isIndependent(section)
-            ? request.caller().scrutineer()
-                || holdsAny(
-                    template
-                        .section(section)
-                        .flatMap(PeriodReportTemplate.Section::author)
-                        .stream())
+        && (isForScrutineer(section)
+            ? request.caller().scrutinises()
             : canEdit() || isAuthor(section));
   }
 }

@@ -166,10 +166,9 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
                     usual.filter(owner -> report.holds(person, owner)).isPresent()))
         .filter(
             author ->
-                !report.isIndependent(section)
-                    || author.suggested()
+                !report.isForScrutineer(section)
                     || Authority.at(report.request().now(), data.history(), data.appointments())
-                        .isScrutineer(author.person()))
+                        .scrutinises(author.person()))
         .sorted(Comparator.comparing(Author::name))
         .toList();
   }

@@ -103,6 +103,10 @@ public record PeriodReportView(
       return printed;
     }
 
+    public boolean isEmpty() {
+      return text.isEmpty() && tables.stream().allMatch(ReportTable::isEmpty);
+    }
+
     public boolean isMissing() {
       return !template.optional() && text.isEmpty();
     }
@@ -127,7 +131,9 @@ public record PeriodReportView(
   }
 
   boolean isByScrutineer(Section section) {
-    return section.template().isIndependent(caller.framework().posts());
+    return section
+        .template()
+        .isForScrutineer(caller.framework().scrutinyPosts(), caller.framework().matterTypes());
   }
 
   public String title() {

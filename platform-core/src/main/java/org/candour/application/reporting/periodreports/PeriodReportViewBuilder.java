@@ -48,7 +48,9 @@ final class PeriodReportViewBuilder {
         tables,
         List.of(),
         Optional.of(LondonTime.dayOf(frozen.get().metadata().recorded())),
-        FrozenTables.differences(tables, draft(DraftPurpose.RELEASE).tables()));
+        new ReviewSummaryQuery(request).isAuditingBlind()
+            ? List.of()
+            : FrozenTables.differences(tables, draft(DraftPurpose.RELEASE).tables()));
   }
 
   PeriodReportView live(DraftedTables drafted) {

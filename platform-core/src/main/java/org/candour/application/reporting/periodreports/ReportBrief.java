@@ -80,7 +80,8 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
   }
 
   private String lead(Figures figures) {
-    if (!draft.isPublic()
+    if (draft.blind
+        || !draft.isPublic()
         || template.sections().stream()
             .noneMatch(showing(PeriodReportTemplate.Listing.CONCLUDED_REVIEWS))) {
       return "We completed "

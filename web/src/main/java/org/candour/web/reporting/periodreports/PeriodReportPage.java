@@ -2,9 +2,11 @@ package org.candour.web.reporting.periodreports;
 
 import java.util.List;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.application.common.sections.SectionedDocument;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.document.chart.Chart;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.SafeHtml;
@@ -30,6 +32,7 @@ public record PeriodReportPage(
     String matterHref,
     boolean canSend,
     boolean whole,
+    List<PassageView> summary,
     List<Section> sections,
     List<String> differences) {
 
@@ -39,6 +42,7 @@ public record PeriodReportPage(
    */
   public record Section(
       String id,
+      String part,
       String heading,
       List<PassageView> passages,
       List<SectionGap> gaps,
@@ -75,13 +79,22 @@ public record PeriodReportPage(
         matterUrl(report),
         started && report.canEdit(),
         report.whole(),
-        report.sections().stream().map(section -> section(report, section)).toList(),
+        PassageView.of(SectionedDocument.Section.headed("brief", "").with(report.summary())),
+        report.sections().stream()
+            .filter(section -> report.frozenOn().isEmpty() || !section.isEmpty())
+            .map(section -> section(report, section))
+            .toList(),
         report.differences());
   }
 
   static Section section(PeriodReportView report, PeriodReportView.Section section) {
     return new Section(
         section.id(),
+        report
+            .template()
+            .partOf(section.template())
+            .map(PeriodReportTemplate.Part::name)
+            .orElse(""),
         section.heading(),
         PassageView.of(section.printed(true)),
         report.gapsIn(section),
@@ -99,7 +112,10 @@ public record PeriodReportPage(
             ? url(report) + Urls.of("sections", section.id())
             : "",
         section.canWrite(),
-        section.tables().stream().map(table -> table(report, table)).toList());
+        section.tables().stream()
+            .filter(table -> report.frozenOn().isEmpty() || !table.isEmpty())
+            .map(table -> table(report, table))
+            .toList());
   }
 
   private static Table table(PeriodReportView report, ReportTable table) {
