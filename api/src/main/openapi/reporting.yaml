@@ -580,13 +580,18 @@ components:
     PartnershipOverview:
       x-record: org.candour.api.reporting.board.BoardOverviewResponse
       properties:
-        coverage: { description: "What the totals cover, and whether they are exact." }
+        coverage: { description: "What the totals cover." }
+        measures: { description: "Every measure, with the same count for every caller. Those of full reviews are left out while the caller has a blind sample to reveal." }
+    OverviewMeasure:
+      x-record: org.candour.api.reporting.board.BoardOverviewResponse$MeasureResponse
+      properties:
+        code: { description: "Such as `actions-overdue`. More may be added." }
     OverviewItem:
       x-record: org.candour.api.reporting.board.BoardOverviewResponse$ItemResponse
     OverviewChart:
       x-record: org.candour.api.reporting.board.BoardOverviewResponse$ChartResponse
       properties:
-        rows: { description: "A number may be replaced by “withheld” or “fewer than 5”." }
+        rows: { description: "A number that describes people may be replaced by “fewer than 5”." }
     ReviewLog:
       x-record: org.candour.api.reporting.board.ReviewLogResponse
     ReviewLogEntry:

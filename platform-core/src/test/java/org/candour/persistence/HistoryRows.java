@@ -12,6 +12,7 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.CaseSummary;
 
 /** One row in each table of imported history and of summaries. */
@@ -34,7 +35,13 @@ final class HistoryRows {
             "Ring.",
             List.of(),
             false,
-            PastItem.Progress.NONE,
+            new PastItem.Progress(
+                "",
+                ActionSummary.Status.IN_PROGRESS,
+                Optional.of(DAY),
+                none,
+                Optional.empty(),
+                none),
             "",
             "");
     PastReview.Dates dates = new PastReview.Dates(DAY, none, none, none, none, none);

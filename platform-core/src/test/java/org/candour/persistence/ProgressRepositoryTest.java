@@ -114,7 +114,7 @@ class ProgressRepositoryTest {
         List.of(OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 5));
     questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
     questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
-    questions.put("ProgressRepository.concludedSince", List.of(OWNER, DAY, 5));
+
     questions.put("TaskRepository.dependingOnPeople", List.of());
     questions.put("TaskRepository.ofCases", List.of(List.of(id)));
     questions.put("TaskRepository.undated", List.of(OWNER, true, NOW, 5));

@@ -1,6 +1,7 @@
 package org.candour.engine.summary;
 
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,38 @@ public final class CaseSummariser {
             .filter(action -> action.review().equals(review.review()))
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
             .toList(),
-        CaseSubject.of(assessment.facts()).others().size());
+        CaseSubject.of(assessment.facts()).others().size(),
+        route(review));
+  }
+
+  private ReviewSummary.Route route(ReviewStatus review) {
+    return new ReviewSummary.Route(
+        review.steps().stream().anyMatch(StepStatus::doneOutside),
+        publishing(review.type()).findAny().isPresent()
+            || review.type().steps().stream()
+                .flatMap(step -> step.questions().stream())
+                .anyMatch(question -> question.document().signsOff().isPresent()),
+        assessment.reviews().stream().anyMatch(earlier -> follows(review, earlier)),
+        assessment.reviews().stream()
+            .filter(later -> follows(later, review))
+            .map(later -> later.opened().day())
+            .min(Comparator.naturalOrder()));
+  }
+
+  /**
+   * Whether one review carries out another's decision. One with a report has carried out its own.
+   */
+  private static boolean follows(ReviewStatus later, ReviewStatus earlier) {
+    return ReviewConcepts.FOLLOW_ON_TYPES.contains(later.type().concept())
+        && !ReviewConcepts.FOLLOW_ON_TYPES.contains(earlier.type().concept())
+        && signedOff(earlier).isEmpty()
+        && ReviewOutcome.of(earlier)
+            .filter(outcome -> !outcome.decided().day().isAfter(later.opened().day()))
+            .filter(
+                outcome ->
+                    !Collections.disjoint(
+                        decision(outcome).concepts(), ReviewConcepts.FULL_OUTCOMES))
+            .isPresent();
   }
 
   private static ReviewSummary.Decision decision(ReviewOutcome outcome) {
@@ -145,7 +177,15 @@ public final class CaseSummariser {
                     && release.review().equals(review.review())
                     && steps.contains(release.step()))
         .map(entry -> entry.happened().day())
-        .min(Comparator.naturalOrder());
+        .min(Comparator.naturalOrder())
+        .or(
+            () ->
+                steps.stream()
+                    .flatMap(step -> review.step(step).stream())
+                    .filter(step -> step.doneOutside() && !step.undated())
+                    .flatMap(step -> step.met().stream())
+                    .map(EventTime::day)
+                    .min(Comparator.naturalOrder()));
   }
 
   /** Returns the steps that publish the review itself, as opposed to a bulletin about it. */

@@ -39,7 +39,8 @@ public record ReviewSummary(
     Optional<Position> position,
     List<RecommendationSummary> recommendations,
     List<ActionSummary> actions,
-    int furtherSubjects) {
+    int furtherSubjects,
+    Route route) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
@@ -80,7 +81,29 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        0);
+        0,
+        Route.ORDINARY);
+  }
+
+  /**
+   * How a review began and how it can end.
+   *
+   * @param addedUnderWay whether some of its work was done before it was added to the service
+   * @param needsReport whether its policy has a report to sign off or publish
+   * @param followsOn whether it carries out the decision of an earlier review in its case
+   * @param handedOver when a later review in its case began to carry out its decision
+   */
+  public record Route(
+      boolean addedUnderWay,
+      boolean needsReport,
+      boolean followsOn,
+      Optional<LocalDate> handedOver) {
+    public static final Route ORDINARY = new Route(false, true, false, Optional.empty());
+
+    Route asAt(LocalDate day) {
+      return new Route(
+          addedUnderWay, needsReport, followsOn, handedOver.filter(when -> !when.isAfter(day)));
+    }
   }
 
   /** Where a summary comes from. */
@@ -130,6 +153,14 @@ public record ReviewSummary(
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
   }
 
+  /** Returns what follows its name if its dates were not recorded as they happened. */
+  public String originNote() {
+    if (imported()) {
+      return " (imported)";
+    }
+    return route.addedUnderWay() ? " (added while under way)" : "";
+  }
+
   public boolean countsAsReview() {
     return kind == Kind.REVIEW || kind == Kind.IMPORTED;
   }
@@ -172,7 +203,8 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        furtherSubjects);
+        furtherSubjects,
+        route);
   }
 
   public ReviewSummary withActions(List<ActionSummary> others) {
@@ -193,7 +225,8 @@ public record ReviewSummary(
         position,
         recommendations,
         others,
-        furtherSubjects);
+        furtherSubjects,
+        route);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -225,6 +258,7 @@ public record ReviewSummary(
             position.filter(now -> reached.test(now.since())),
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
-            furtherSubjects));
+            furtherSubjects,
+            route.asAt(day)));
   }
 }

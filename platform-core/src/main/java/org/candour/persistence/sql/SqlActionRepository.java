@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.actions.ActionAccessScope;
@@ -24,6 +25,13 @@ import org.candour.persistence.jpa.AsciiKeys;
 
 /** The JDBC repository for the projection of actions across cases. */
 public record SqlActionRepository(Sql sql) implements ActionRepository {
+  /** The condition on {@code case_action} for an open action. */
+  static final String OPEN =
+      Stream.of(State.values())
+          .filter(State::isOpen)
+          .map(SqlActionRepository::code)
+          .collect(Collectors.joining("', '", "state in ('", "')"));
+
   @Override
   public void replace(PartnershipId partnership, String caseId, List<ActionRow> rows) {
     sql.update(

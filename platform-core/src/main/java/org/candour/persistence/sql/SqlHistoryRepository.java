@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The SQL implementation of {@link HistoryRepository}. */
 public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
+  /** The condition on {@code past_item} for an action that was imported as open. */
+  private static final String OPEN = "status in ('NOT_STARTED', 'IN_PROGRESS')";
+
   private static final String REVIEW =
       "id, reference, review_type, outcome, received_on, decided_on, reported_on, signed_off_on,"
           + " published_on, ended_on, approximate, themes, imported_on, state, continued_in";
@@ -127,6 +130,27 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
   public List<PastReview> receivedBetween(
       PartnershipId partnership, LocalDate first, LocalDate last) {
     return select(partnership, " and received_on between ? and ?", List.of(first, last), false);
+  }
+
+  @Override
+  public List<PastReview> withActionsDueBefore(PartnershipId partnership, LocalDate day) {
+    return select(
+        partnership,
+        " and id in (select review_id from past_item where partnership = ? and "
+            + OPEN
+            + " and due_on < ?)",
+        List.of(partnership.value(), day),
+        false);
+  }
+
+  @Override
+  public List<PastReview> activeSince(PartnershipId partnership, LocalDate day) {
+    return select(
+        partnership,
+        " and (state = 'UNFINISHED' or received_on >= ? or decided_on >= ? or reported_on >= ?"
+            + " or signed_off_on >= ? or published_on >= ? or ended_on >= ?)",
+        List.of(day, day, day, day, day, day),
+        false);
   }
 
   /** Selects the reviews that meet a condition on {@code past_review}, with their items. */

@@ -49,6 +49,8 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
               "state = 'open' and (select 1 from draft_revision r where r.partnership = d.partnership"
                   + " and r.draft = d.id and r.kind = 'sent' limit 1) = 1");
       case DISCLOSURE_TASKS -> new Probe("disclosure_task", "person in ('', ?)");
+      case OPEN_ACTIONS -> new Probe("case_action", SqlActionRepository.OPEN);
+      case IMPORTED_HISTORY -> new Probe("past_review", "true");
       case MINUTES -> new Probe("minutes_turn", "person = ?");
       case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");
       case SETUP_TASKS -> new Probe("begun_with", "true");

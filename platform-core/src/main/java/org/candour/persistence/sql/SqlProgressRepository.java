@@ -2,7 +2,6 @@ package org.candour.persistence.sql;
 
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -147,16 +146,6 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             values);
     return new ReviewClocks(
         rows.get(0).passed(), rows.stream().flatMap(row -> row.ending().stream()).toList());
-  }
-
-  @Override
-  public List<ReviewItem> concludedSince(
-      PartnershipId partnership, AccessScope scope, LocalDate day, int maximum) {
-    return reviews(
-        new Range(
-            partnership, scope, "review_progress_concluded", "r.concluded_on >= ?", List.of(day)),
-        "r.concluded_on desc",
-        maximum);
   }
 
   /** A range of one index, limited to the reviews that a person reads in full. */

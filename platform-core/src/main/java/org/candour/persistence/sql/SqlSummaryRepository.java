@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ import org.candour.engine.summary.CaseSummary;
 /** The SQL implementation of {@link SummaryRepository}. */
 public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
   /** Raise this when a summary's components or meaning change, so that stored ones are rebuilt. */
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
 
   private static final String VALID =
       "s.partnership = c.partnership and s.subject = c.id and s.case_tag = c.tag"
@@ -67,6 +68,21 @@ public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
   public Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day) {
     // The column is in UTC, in which a London day can begin on the day before.
     return select(" and c.updated_at >= ?", List.of(partnership.value(), day.minusDays(1)));
+  }
+
+  @Override
+  public List<CaseAndSummary> withActionsDueBefore(PartnershipId partnership, LocalDate day) {
+    return sql.query(
+        "select c.*, s.content as summary from review_case c left join case_summary s on "
+            + VALID
+            + " where c.partnership = ? and c.id in (select case_id from case_action where partnership = ? and "
+            + SqlActionRepository.OPEN
+            + " and last_day < ?) order by c.id",
+        row ->
+            new CaseAndSummary(
+                SqlCaseRepository.row(row),
+                Optional.ofNullable(row.getBytes("summary")).map(SqlSummaryRepository::parse)),
+        List.of(partnership.value(), partnership.value(), day));
   }
 
   private Map<String, CaseSummary> select(String condition, List<Object> values) {

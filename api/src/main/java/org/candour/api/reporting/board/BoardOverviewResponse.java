@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 
 /** The partnership overview. */
 public record BoardOverviewResponse(
@@ -16,8 +18,18 @@ public record BoardOverviewResponse(
     List<ItemResponse> waiting,
     int moreWaiting,
     List<ItemResponse> changes,
-    List<ChartResponse> charts)
+    List<ChartResponse> charts,
+    List<MeasureResponse> measures)
     implements JsonResponse {
+
+  /** The total of one measure for the year. */
+  public record MeasureResponse(String code, String label, String definition, int count) {
+    static MeasureResponse of(Total total) {
+      Measure measure = total.measure();
+      return new MeasureResponse(
+          measure.code(), measure.fullLabel(), measure.definition(), total.count());
+    }
+  }
 
   /** Something to act on or to note. */
   public record ItemResponse(String label, String title, String detail) {}
@@ -45,7 +57,8 @@ public record BoardOverviewResponse(
                         chart.columns(),
                         chart.rows(),
                         chart.note()))
-            .toList());
+            .toList(),
+        overview.totals().stream().map(MeasureResponse::of).toList());
   }
 
   private static List<ItemResponse> items(List<BoardOverview.Item> items) {

@@ -181,7 +181,11 @@ class LearningPagesTest {
         new LearningLibrary.Filter("self-neglect", Optional.empty(), "");
     LearningLibrary library = casework.learning().library(SCHOOL, filter, 1).orElseThrow();
     List<SharedLearning> items = casework.sharing().list(SCHOOL).orElseThrow();
-    assertThat(render("library.vm", library.caller(), LibraryPage.of(library, filter)))
+    assertThat(
+            render(
+                "library.vm",
+                library.caller(),
+                LibraryPage.of(library, filter, casework.boardOverview().themes(SCHOOL))))
         .contains("Refusals of care", "Neglect (priority)")
         .doesNotContain(review);
     assertThat(

@@ -77,7 +77,7 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         returns.map(step -> step.agencies().size()).orElse(0),
         returns.map(step -> step.byAgency().size()).orElse(0),
         clock.map(ProgressProjector::fit),
-        ReviewTimeliness.of(review, progress),
+        ReviewTimeliness.of(review),
         fit(progress.phase().orElse("")),
         NationalDeadline.of(review, assessment).map(NationalDeadline::due));
   }

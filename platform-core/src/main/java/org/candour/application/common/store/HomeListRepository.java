@@ -17,6 +17,8 @@ public interface HomeListRepository {
 
     DISCLOSURE_TASKS,
     MINUTES,
+    OPEN_ACTIONS,
+    IMPORTED_HISTORY,
     RETURN_APPROVALS,
     SETUP_TASKS,
     FAILED_MESSAGES

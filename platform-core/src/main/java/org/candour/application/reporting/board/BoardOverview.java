@@ -4,8 +4,11 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Total;
 import org.candour.document.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.summary.ReviewSummary;
 
 /**
  * The partnership overview, as one reader may see it.
@@ -18,7 +21,7 @@ import org.candour.domain.time.ReportPeriod;
  * @param changes the latest milestones of reviews that the reader can open
  * @param openActions whether the reader can open a live action that is still open
  * @param openImportedActions the same for imported actions
- * @param coverage says what the totals cover, and whether they are exact
+ * @param coverage says what the totals cover
  * @param sparse whether it has no imported history and few reviews
  */
 public record BoardOverview(
@@ -32,6 +35,7 @@ public record BoardOverview(
     int moreWaiting,
     List<Item> changes,
     Topics topics,
+    List<Total> totals,
     boolean openActions,
     boolean openImportedActions,
     String coverage,
@@ -52,5 +56,13 @@ public record BoardOverview(
 
   public List<Chart> charts() {
     return List.of(topics.liveReviews(), topics.actions(), topics.themes(), topics.timeliness());
+  }
+
+  static String coverageOf(Figures figures) {
+    return "Totals cover the whole partnership"
+        + (figures.records().stream().anyMatch(ReviewSummary::imported)
+            ? ", including its imported history,"
+            : "")
+        + " and are the same for every reader.";
   }
 }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.Counting;
+import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.FullReviews;
-import org.candour.application.reporting.figures.Viewpoint;
-import org.candour.application.reporting.smallnumbers.Count;
-import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
@@ -35,9 +35,9 @@ import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ReviewSummary;
 
 /** Charts each live full review that the reader can open, by phase and against its target. */
-record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
+record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries reader) {
 
-  private static final String TOPIC = "Live reviews";
+  private static final String TOPIC = "Full reviews";
   private static final String FIRST_PHASE = "Setting up";
   private static final int MAX_BARS = 12;
   private static final double DAYS_IN_MONTH = 30.44;
@@ -47,48 +47,69 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
   private record Phase(String name, LocalDate from) {}
 
   Chart chart() {
-    FullReviews full = new FullReviews(request.caller().framework());
-    List<CountedRow> live =
-        viewpoint.reviews().stream()
-            .filter(
-                review ->
-                    full.isStatutoryOrDiscretionary(review)
-                        && review.isRunning()
-                        && review.published().isEmpty())
-            .filter(review -> review.signedOff().isEmpty() || target(review).isPresent())
+    if (new ReviewSummaryQuery(request).isAuditingBlind()) {
+      return Chart.empty(TOPIC, "Hidden during your blind audit", Measure.HIDDEN_WHILE_BLIND);
+    }
+    List<CountedRow> underWay = figures.rows(Measure.REVIEWS_UNDER_WAY);
+    String definition =
+        "Under way: " + Sentence.uncapitalise(Measure.REVIEWS_UNDER_WAY.definition());
+    if (figures.day().isBefore(today())) {
+      return Chart.empty(
+          TOPIC,
+          fullReviews(underWay)
+              + Plural.choose(underWay.size(), " was", " were")
+              + " under way on "
+              + LondonTime.format(figures.day()),
+          definition);
+    }
+    List<ReviewSummary> toPublish = awaitingPublication();
+    String headline =
+        headline(underWay)
+            + (toPublish.isEmpty()
+                ? ""
+                : ". "
+                    + Plural.count(toPublish.size(), "signed-off report")
+                    + Plural.choose(toPublish.size(), " awaits", " await")
+                    + " publication");
+    List<CountedRow> open =
+        Stream.concat(underWay.stream().map(CountedRow::review), toPublish.stream())
+            .filter(reader::canOpen)
             .map(review -> new CountedRow(review, FullReviews.begun(review)))
             .sorted(Comparator.comparing(CountedRow::day))
             .toList();
-    if (live.isEmpty()) {
-      return Chart.empty(TOPIC, "No full reviews are under way", "");
-    }
-    Counting counting = viewpoint.counting(live);
-    List<CountedRow> open =
-        viewpoint.purpose() == Viewpoint.Purpose.READER
-            ? CountedRow.matching(live, row -> viewpoint.canOpen(row.review()))
-            : List.of();
-    String headline = headline(live, counting);
-    String people = counting.people(live, "under way").map(" "::concat).orElse("");
-    if (open.isEmpty()) {
-      return Chart.empty(
-          TOPIC, headline, "A review is drawn only for those who can open it." + people);
-    }
+    int closed = underWay.size() + toPublish.size() - open.size();
+    String note =
+        definition
+            + (closed > 0
+                ? " Not drawn: " + Plural.count(closed, "review") + " that you cannot open."
+                : CountedRow.people(underWay, "under way").map(" "::concat).orElse(""));
+    return open.isEmpty() ? Chart.empty(TOPIC, headline, note) : drawn(headline, open, note);
+  }
+
+  /** These have concluded, but still have a clock running. */
+  private List<ReviewSummary> awaitingPublication() {
+    return figures.reviews().stream()
+        .filter(
+            review ->
+                review.signedOff().isPresent()
+                    && review.published().isEmpty()
+                    && target(review).isPresent())
+        .filter(figures.fullReviews()::isStatutoryOrDiscretionary)
+        .toList();
+  }
+
+  private Chart drawn(String headline, List<CountedRow> open, String counted) {
     List<String> phases = new ArrayList<>(List.of(FIRST_PHASE));
     List<CountedRow> drawn = open.stream().limit(MAX_BARS).toList();
     Map<String, Assessment> cases = assess(drawn);
     List<StackedBars.Bar> bars = drawn.stream().map(row -> bar(row, cases, phases)).toList();
     String note =
-        (bars.stream().anyMatch(bar -> bar.target().isPresent())
-                ? "A dashed line marks each review’s own target."
-                : "No target is set.")
-            + people
+        counted
+            + (bars.stream().anyMatch(bar -> bar.target().isPresent())
+                ? " A dashed line marks each review’s own target."
+                : " No target is set.")
             + (open.size() > MAX_BARS
                 ? " The " + MAX_BARS + " oldest are drawn, and the table has the rest."
-                : "")
-            + (counting.unopened() > 0
-                ? " Not drawn: "
-                    + SmallNumbers.PROTECTED.count(counting.unopened()).withNoun("review")
-                    + " that you cannot open."
                 : "");
     List<LegendEntry> legend =
         IntStream.range(0, phases.size())
@@ -107,36 +128,34 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
                     List.of(
                         row.review().reference(),
                         row.review()
-                            .position()
-                            .map(ReviewSummary.Position::phase)
-                            .orElse(row.review().typeName()),
+                                .position()
+                                .map(ReviewSummary.Position::phase)
+                                .orElse(row.review().typeName())
+                            + row.review().originNote(),
                         String.format(Locale.UK, "%.1f", months(row.day(), today())),
                         target(row.review()).map(LondonTime::format).orElse("Not set")))
             .toList(),
         note);
   }
 
-  private String headline(List<CountedRow> live, Counting counting) {
-    Predicate<CountedRow> isLate = row -> target(row.review()).filter(today()::isAfter).isPresent();
-    Count late =
-        counting
-            .breakdown(
-                List.of(
-                    CountedRow.matching(live, isLate), CountedRow.matching(live, isLate.negate())))
-            .get(0);
-    Count total = counting.disclosure().count(live.size());
-    if (late.withheld() || total.withheld() || late.value().getAsLong() == 0) {
-      boolean onTarget =
-          !late.withheld() && live.stream().allMatch(row -> target(row.review()).isPresent());
-      return Sentence.capitalise(total.withNoun("full review"))
-          + (total.text().equals("1") ? " is" : " are")
-          + " under way"
-          + (onTarget ? ", within target" : "");
+  private String headline(List<CountedRow> underWay) {
+    List<LocalDate> targets =
+        underWay.stream().flatMap(row -> target(row.review()).stream()).toList();
+    long late = targets.stream().filter(today()::isAfter).count();
+    if (late > 0) {
+      return late
+          + " of "
+          + fullReviews(underWay)
+          + Plural.choose(late, " is past its target", " are past their targets");
     }
-    return late.text()
-        + " of "
-        + total.withNoun("full review")
-        + (late.text().equals("1") ? " is past its target" : " are past their targets");
+    return fullReviews(underWay)
+        + Plural.choose(underWay.size(), " is", " are")
+        + " under way"
+        + (!targets.isEmpty() && targets.size() == underWay.size() ? ", within target" : "");
+  }
+
+  private static String fullReviews(List<CountedRow> rows) {
+    return rows.isEmpty() ? "No full reviews" : Plural.count(rows.size(), "full review");
   }
 
   /** Returns the reviews' cases by id. */
@@ -238,7 +257,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
   }
 
   private LocalDate today() {
-    return viewpoint.summaries().day();
+    return reader.day();
   }
 
   private static double months(LocalDate from, LocalDate to) {

@@ -7,13 +7,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.reporting.figures.Viewpoint;
-import org.candour.application.reporting.smallnumbers.Count;
-import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import org.candour.application.reporting.figures.FigureQuery;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.xlsx.SpreadsheetColumn;
 import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.StepStatus;
@@ -25,7 +27,8 @@ import org.candour.engine.summary.ReviewSummary;
  *
  * @param unopened how many more there are
  */
-public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, Count unopened) {
+public record ReviewLog(
+    Caller caller, ReportPeriod year, List<Entry> entries, int unopened, List<Total> totals) {
 
   public static final List<String> COLUMNS =
       List.of(
@@ -66,7 +69,7 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
 
     private String unmet(FirstLimit limit) {
       if (!review.isRunning()) {
-        return "Not measured";
+        return review.ended().filter(limit::isOverdue).isPresent() ? "Missed" : "Not measured";
       }
       return (limit.isOverdue(today) ? "Overdue: was due " : "Due ")
           + LondonTime.format(limit.due());
@@ -78,7 +81,7 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
     public List<Object> cells() {
       return List.of(
           review.reference(),
-          review.typeName() + (review.imported() ? " (imported)" : ""),
+          review.typeName() + review.originNote(),
           review.received(),
           day(review.decided()),
           outcome(),
@@ -95,7 +98,8 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
 
   static ReviewLog of(RequestContext request, ReviewSummaries summaries, ReportPeriod year) {
     List<ReviewSummary> all =
-        summaries.reviews().stream()
+        summaries.includingConflicts().stream()
+            .filter(ReviewSummary::countsAsReview)
             .filter(
                 review ->
                     !review.received().isAfter(year.last())
@@ -116,7 +120,11 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
         request.caller(),
         year,
         entries,
-        SmallNumbers.PROTECTED.count((long) all.size() - entries.size()));
+        all.size() - entries.size(),
+        new FigureQuery(request)
+            .totals(
+                Figures.of(request.caller().framework(), summaries, year),
+                List.of(Measure.values())));
   }
 
   private static String endorsement(RequestContext request, ReviewSummary review) {
@@ -162,6 +170,18 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
                 }
               });
           workbook.sheet(
+              "Totals",
+              List.of(
+                  SpreadsheetColumn.text("Measure", COLUMN_WIDTH),
+                  SpreadsheetColumn.number("Number"),
+                  SpreadsheetColumn.text("How it is counted", 4 * COLUMN_WIDTH)),
+              sheet -> {
+                for (Total total : totals) {
+                  sheet.row(
+                      total.measure().fullLabel(), total.count(), total.measure().definition());
+                }
+              });
+          workbook.sheet(
               "About",
               List.of(SpreadsheetColumn.text("What is left out", 4 * COLUMN_WIDTH)),
               sheet -> sheet.row(coverage()));
@@ -170,9 +190,8 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
 
   /** Says what the log leaves out. */
   public String coverage() {
-    return (unopened.text().equals("0")
-            ? ""
-            : "Not listed: " + unopened.withNoun("review") + " that you cannot open. ")
-        + Viewpoint.CONFLICTS;
+    return unopened == 0
+        ? "Every review that was open in the year is listed."
+        : "Counted but not listed: " + Plural.count(unopened, "review") + " that you cannot open.";
   }
 }

@@ -1,91 +1,79 @@
 package org.candour.application.reporting.board;
 
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.ThemeIndex;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.document.chart.BarGrid;
 import org.candour.document.chart.Chart;
+import org.candour.domain.learning.Theme;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 
 /** Charts how many reviews found each of the most common themes, in three years. */
-record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
+record ThemeChart(ThemeIndex index, Figures figures, SmallNumbers rule) {
 
   private static final String TOPIC = "Themes by year";
-  private static final int MAX_THEMES = 6;
+  private static final int MAX_ABOUT_PRACTICE = 6;
+  private static final int MAX_ABOUT_PEOPLE = 3;
 
-  private record Line(String theme, List<Count> counts) {
-    long latest() {
-      return counts.get(counts.size() - 1).value().orElse(0);
-    }
-
+  private record Line(Theme theme, List<Count> counts) {
+    /** Leaves out withheld counts, so that the order of the lines does not hint at them. */
     long total() {
       return counts.stream().mapToLong(count -> count.value().orElse(0)).sum();
-    }
-
-    /** Returns whether the withheld counts could take its total above a number. */
-    boolean couldExceed(long number) {
-      return counts.stream().anyMatch(count -> count.withheld() && !count.few())
-          || counts.stream()
-                  .mapToLong(count -> count.value().orElse(SmallNumbers.THRESHOLD - 1))
-                  .sum()
-              > number;
     }
   }
 
   Chart chart() {
+    ReportPeriod year = figures.period();
     List<ReportPeriod> years = List.of(year.previous().previous(), year.previous(), year);
-    List<Map<String, List<CountedRow>>> found =
-        years.stream().map(period -> index.in(period, viewpoint.reviews())).toList();
-    Map<List<String>, CountedRow> reviews = new LinkedHashMap<>();
-    found.stream()
-        .flatMap(themes -> themes.values().stream())
-        .flatMap(List::stream)
-        .forEachOrdered(
-            row ->
-                reviews.putIfAbsent(List.of(row.review().subject(), row.review().review()), row));
-    if (reviews.isEmpty()) {
-      return Chart.empty(TOPIC, "No themes have been recorded in the last 3 years", "");
-    }
-    OwnRows own = OwnRows.of(viewpoint, List.copyOf(reviews.values()), "review");
+    List<Map<Theme, List<CountedRow>>> found =
+        years.stream().map(period -> index.byTheme(period, figures.reviews())).toList();
     List<Line> all =
         found.stream()
             .flatMap(themes -> themes.keySet().stream())
             .distinct()
-            .sorted()
-            .map(theme -> line(theme, found, own))
+            .map(theme -> line(theme, found))
+            .filter(line -> line.total() > 0)
             .sorted(
-                Comparator.comparingLong(Line::total).thenComparingLong(Line::latest).reversed())
+                Comparator.comparingLong(Line::total)
+                    .reversed()
+                    .thenComparing(line -> line.theme().name()))
             .toList();
-    List<Line> lines = all.stream().filter(line -> line.total() > 0).limit(MAX_THEMES).toList();
-    if (lines.isEmpty()) {
-      return Chart.empty(TOPIC, "The number of reviews with each theme is withheld", own.note());
-    }
-    long maximum = lines.get(0).total();
+    List<Line> practice = all.stream().filter(line -> !line.theme().describesPeople()).toList();
     List<Line> top =
-        all.stream().skip(1).anyMatch(line -> line.couldExceed(maximum))
-            ? List.of()
-            : all.stream().filter(line -> line.total() == maximum).toList();
-    List<String> columns = years.stream().map(ThemeChart::shortLabel).toList();
+        practice.stream().filter(line -> line.total() == practice.get(0).total()).toList();
+    List<Line> lines =
+        Stream.concat(
+                practice.stream().limit(MAX_ABOUT_PRACTICE),
+                all.stream().filter(line -> line.theme().describesPeople()).limit(MAX_ABOUT_PEOPLE))
+            .toList();
+    String note =
+        ThemeIndex.DEFINITION
+            + (rule == SmallNumbers.EXACT
+                ? ""
+                : " For a theme that describes people, such as a type of harm, numbers from 1 to 4 are left out or marked *.");
+    if (lines.isEmpty()) {
+      return Chart.empty(TOPIC, headline(top), note);
+    }
     return new Chart(
         TOPIC,
-        headline(top) + own.qualifier(),
+        headline(top),
         Optional.of(
             new BarGrid(
-                columns,
+                years.stream().map(ThemeChart::shortLabel).toList(),
                 lines.stream()
                     .map(
                         line ->
                             new BarGrid.Line(
-                                line.theme(),
+                                line.theme().name(),
                                 line.counts().stream().map(Count::value).toList(),
                                 top.contains(line)))
                     .toList())),
@@ -93,51 +81,39 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
         lines.stream()
             .map(
                 line ->
-                    Stream.concat(Stream.of(line.theme()), line.counts().stream().map(Count::text))
+                    Stream.concat(
+                            Stream.of(line.theme().name()), line.counts().stream().map(Count::text))
                         .toList())
             .toList(),
-        ("Number of reviews with each of the most common themes. A review can have several. "
-                + own.note())
-            .strip());
+        note);
   }
 
-  private static Line line(String theme, List<Map<String, List<CountedRow>>> years, OwnRows own) {
-    List<Count> counts =
+  private Line line(Theme theme, List<Map<Theme, List<CountedRow>>> years) {
+    return new Line(
+        theme,
         years.stream()
-            .map(
-                themes -> CountedRow.matching(themes.getOrDefault(theme, List.of()), own::includes))
-            .map(own.counting()::count)
-            .toList();
-    return new Line(theme, counts);
+            .map(themes -> rule.forTheme(theme).count(themes.getOrDefault(theme, List.of()).size()))
+            .toList());
   }
 
-  /** Names the most common themes, of which there are none if withholding hides the order. */
+  /** Names the most common themes about practice, which are the same for every reader. */
   private static String headline(List<Line> tied) {
     if (tied.isEmpty()) {
-      return "Some numbers are withheld, so the most common theme is not named";
+      return "No themes about practice have been recorded in the last 3 years";
     }
     Line top = tied.get(0);
+    String reviews = Plural.count(top.total(), "review");
+    String names =
+        tied.size() > 2
+            ? tied.size() + " themes"
+            : Sentence.and(tied.stream().map(line -> "“" + line.theme().name() + "”").toList());
     if (tied.size() > 1) {
-      return (tied.size() == 2
-              ? "“" + top.theme() + "” and “" + tied.get(1).theme() + "”"
-              : tied.size() + " themes")
-          + " each came up in "
-          + (top.counts().stream().anyMatch(Count::withheld) ? "at least " : "")
-          + Plural.count(top.total(), "review")
-          + " in 3 years";
-    }
-    if (top.counts().stream().anyMatch(Count::withheld)) {
-      return "“"
-          + top.theme()
-          + "” came up in at least "
-          + Plural.count(top.total(), "review")
-          + " in 3 years";
+      return names + " each came up in " + reviews + " in 3 years";
     }
     boolean everyYear = top.counts().stream().allMatch(count -> count.value().orElse(0) > 0);
-    return "“"
-        + top.theme()
-        + "” came up in "
-        + Plural.count(top.total(), "review")
+    return names
+        + " came up in "
+        + reviews
         + (everyYear ? ", and in each of the 3 years" : " in 3 years");
   }
 

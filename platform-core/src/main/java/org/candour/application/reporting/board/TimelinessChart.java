@@ -1,6 +1,8 @@
 package org.candour.application.reporting.board;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,17 +11,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.Viewpoint;
-import org.candour.application.reporting.smallnumbers.Count;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.DotPlot;
-import org.candour.document.chart.LegendEntry;
-import org.candour.document.chart.StackedBars;
-import org.candour.document.chart.Tone;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.ReportPeriod;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ReviewSummary;
@@ -28,79 +28,68 @@ import org.candour.engine.summary.ReviewSummary;
  * Charts the reviews that completed the work under their first time limit in a year, or ran past
  * it.
  */
-record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar calendar) {
+record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar calendar) {
 
-  private static final List<String> RESULTS = List.of("On time", "Late");
+  private static final List<String> RESULTS =
+      List.of(Measure.ON_TIME.label(), Measure.LATE.label());
 
   Chart chart() {
-    String topic = "Timeliness in " + year.label();
-    List<ReviewSummary> reviews = viewpoint.reviews();
-    List<CountedRow> all =
-        CountedRow.dated(
-            reviews, year, review -> review.limitMeasuredOn(viewpoint.summaries().day()));
-    List<CountedRow> unlimited =
-        CountedRow.dated(
-            reviews, year, review -> review.decided().filter(day -> review.limit().isEmpty()));
-    String leftOut = leftOut(unlimited, "decision", " without a time limit");
-    if (all.isEmpty()) {
+    String topic = "Timeliness in " + figures.period().label();
+    List<CountedRow> measured =
+        Stream.of(Measure.ON_TIME, Measure.LATE)
+            .flatMap(measure -> figures.rows(measure).stream())
+            .sorted(Comparator.comparingInt(this::used))
+            .toList();
+    int unmeasured = figures.only(review -> review.limit().isEmpty()).count(Measure.DECISIONS);
+    String leftOut =
+        unmeasured == 0
+            ? ""
+            : " Not counted: "
+                + Plural.count(unmeasured, "decision")
+                + " without a time limit or an exact date.";
+    if (measured.isEmpty()) {
       return Chart.empty(
           topic,
-          unlimited.isEmpty()
-              ? "No reviews reached a decision"
+          unmeasured == 0
+              ? "No referral met or missed its first time limit"
               : "A time limit is not set for these decisions",
           leftOut.strip());
     }
-    OwnRows own = OwnRows.of(viewpoint, all, "review");
-    List<CountedRow> met = CountedRow.matching(all, own::includes);
-    List<Count> counts =
-        own.counting()
-            .breakdown(
-                List.of(
-                    CountedRow.matching(met, row -> !isLate(row)),
-                    CountedRow.matching(met, TimelinessChart::isLate)));
     String people =
-        counts.get(0).withheld()
-            ? ""
-            : own.counting().people(met, "counted here").map(text -> text + " ").orElse("");
-    String note = (people + (leftOut + " " + own.note()).strip()).strip();
-    if (met.isEmpty() || counts.get(0).withheld()) {
-      return Chart.empty(
-          topic, "The number on time is withheld, because it could reveal a single review", note);
-    }
-    String headline =
-        counts.get(0).text()
-            + " of "
-            + Plural.count(met.size(), "review")
-            + " met the first time limit"
-            + own.qualifier();
-    if (own.counting().isExact()) {
-      return dots(topic, headline, met, note);
-    }
-    StackedBars bar =
-        new StackedBars(
-            List.of(
-                new LegendEntry(RESULTS.get(0), Tone.BLUE),
-                new LegendEntry(RESULTS.get(1), Tone.RED)),
-            List.of(
-                new StackedBars.Bar(
-                    "", "", List.of(counts.get(0).toPart(0), counts.get(1).toPart(1)))),
-            StackedBars.Scale.SHARES,
-            "");
-    return new Chart(
+        CountedRow.people(measured, "counted here")
+            .filter(text -> measured.stream().map(CountedRow::review).allMatch(reader::canSee))
+            .map(" "::concat)
+            .orElse("");
+    return dots(
         topic,
-        headline,
-        Optional.of(bar),
-        List.of("Result", "Reviews"),
-        List.of(
-            List.of(RESULTS.get(0), counts.get(0).text()),
-            List.of(RESULTS.get(1), counts.get(1).text())),
-        note);
+        figures.count(Measure.ON_TIME)
+            + " of "
+            + Plural.count(measured.size(), "review")
+            + " met the first time limit",
+        measured,
+        Measure.ON_TIME.definition() + leftOut + people);
   }
 
-  private String leftOut(List<CountedRow> rows, String noun, String qualifier) {
-    return rows.isEmpty()
-        ? ""
-        : " Not counted: " + viewpoint.counting(rows).count(rows).withNoun(noun) + qualifier + ".";
+  /** Returns the chart with a table of totals, in place of a row for each review. */
+  Chart byType() {
+    Chart chart = chart();
+    List<List<String>> rows = new ArrayList<>();
+    for (String type :
+        figures.reviews().stream().map(ReviewSummary::typeName).distinct().sorted().toList()) {
+      Figures ofType = figures.only(review -> review.typeName().equals(type));
+      int onTime = ofType.count(Measure.ON_TIME);
+      int late = ofType.count(Measure.LATE);
+      if (onTime + late > 0) {
+        rows.add(List.of(type, String.valueOf(onTime), String.valueOf(late)));
+      }
+    }
+    return new Chart(
+        chart.topic(),
+        chart.headline(),
+        chart.plot(),
+        List.of("Type of review", RESULTS.get(0), RESULTS.get(1)),
+        rows,
+        chart.note());
   }
 
   /** Each type of review has its own lane, unless they all have the same limit. */
@@ -133,19 +122,17 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
                     : "Time taken, in the units of each limit")),
         List.of("Review", "Time taken", "Its limit", "Result"),
         met.stream().map(this::cells).toList(),
-        ("Each mark is one review. "
-                + (met.stream().anyMatch(row -> limit(row).met().isEmpty())
-                    ? "A review that is still open after its limit counts as late. "
-                    : "")
-                + note)
-            .strip());
+        note + " Each mark is one review.");
   }
 
   private List<String> cells(CountedRow row) {
     FirstLimit limit = limit(row);
     return List.of(
-        viewpoint.summaries().forDisplay(row.review()).reference(),
-        Plural.count(used(row), unitOf(limit)) + (limit.met().isEmpty() ? " so far" : ""),
+        reader.canSee(row.review())
+            ? reader.forDisplay(row.review()).reference()
+            : "A review that you cannot open",
+        Plural.count(used(row), unitOf(limit))
+            + (limit.met().isEmpty() && row.review().isRunning() ? " so far" : ""),
         Plural.count(limit.length(), unitOf(limit)),
         RESULTS.get(isLate(row) ? 1 : 0));
   }
@@ -183,7 +170,7 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar c
   }
 
   private int used(CountedRow row) {
-    return limit(row).usedBy(viewpoint.summaries().day(), calendar);
+    return limit(row).usedBy(row.review().ended().orElse(figures.day()), calendar);
   }
 
   private static boolean isLate(CountedRow row) {

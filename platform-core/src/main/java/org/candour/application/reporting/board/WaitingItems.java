@@ -41,25 +41,39 @@ final class WaitingItems {
   private final Framework framework;
   private final Predicate<Owner> isWanted;
 
-  WaitingItems(RequestContext request, ReviewSummaries summaries) {
+  private WaitingItems(
+      RequestContext request, ReviewSummaries summaries, Predicate<Owner> isWanted) {
     this.request = request;
     this.summaries = summaries;
+    this.isWanted = isWanted;
     framework = request.caller().framework();
+  }
+
+  static WaitingItems forReader(RequestContext request, ReviewSummaries summaries) {
+    Framework framework = request.caller().framework();
     Owner.ResolutionContext seats =
         framework.seats(request.data().appointments().at(request.now()), Facts.none());
-    Set<String> boards = request.caller().canSeeAccessLog() ? approversOfAnnualReports() : Set.of();
+    Set<String> boards =
+        request.caller().canSeeAccessLog() ? approversOfAnnualReports(framework) : Set.of();
     Map<String, Boolean> wanted = new HashMap<>();
-    isWanted =
+    return new WaitingItems(
+        request,
+        summaries,
         owner ->
             wanted.computeIfAbsent(
                 owner.code(),
                 code ->
                     boards.contains(code)
-                        || owner.isHeldBy(request.person(), summaries.day(), seats));
+                        || owner.isHeldBy(request.person(), summaries.day(), seats)));
+  }
+
+  static WaitingItems forBoard(RequestContext request, ReviewSummaries summaries) {
+    Set<String> boards = approversOfAnnualReports(request.caller().framework());
+    return new WaitingItems(request, summaries, owner -> boards.contains(owner.code()));
   }
 
   /** A policy does not say which body is its board, but the board approves the annual report. */
-  private Set<String> approversOfAnnualReports() {
+  private static Set<String> approversOfAnnualReports(Framework framework) {
     return framework.matterTypes().stream()
         .filter(
             type -> type.steps().stream().anyMatch(step -> PublicationRules.of(step).isPresent()))
@@ -74,7 +88,18 @@ final class WaitingItems {
   }
 
   /** A decision, and the code of whoever makes it. */
-  record Decision(String owner, BoardOverview.Item item) {}
+  record Decision(String owner, ReviewSummary review, BoardOverview.Item unnamed) {
+    /** Returns it as an item. A matter is named by its title, and a case only by its reference. */
+    BoardOverview.Item item(Quotations quotations) {
+      String name =
+          quotations
+              .title(review)
+              .map(title -> title + " (" + review.reference() + ")")
+              .orElse(review.reference());
+      return new BoardOverview.Item(
+          unnamed.kind(), name + ": " + unnamed.title(), unnamed.detail(), unnamed.path());
+    }
+  }
 
   /** Returns the next meeting that can make all these decisions. */
   Optional<BoardOverview.Meeting> nextMeeting(List<Decision> decisions) {
@@ -133,7 +158,7 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
         .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
-        .map(step -> new Decision(step.owner().code(), item(review, task, step)));
+        .map(step -> new Decision(step.owner().code(), review, item(review, task, step)));
   }
 
   private static BoardOverview.Item item(ReviewSummary review, Task task, Step step) {
@@ -154,24 +179,18 @@ final class WaitingItems {
             .orElse("");
     return new BoardOverview.Item(
         signOff ? "To sign off" : "To decide",
-        review.reference() + ": " + Sentence.uncapitalise(step.taskName()),
+        Sentence.uncapitalise(step.taskName()),
         phase + "." + recommendations + deadline,
         review.path());
   }
 
-  /** Returns the overdue actions that the reader may see, as one item. */
-  Optional<BoardOverview.Item> overdueActions() {
-    List<ReviewSummary> seen = summaries.counted().stream().filter(summaries::canSee).toList();
-    List<CountedRow> overdue =
-        CountedRow.actions(
-            seen, action -> action.due().filter(due -> action.isOverdue(summaries.day())));
-    long imported =
-        overdue.stream()
-            .filter(
-                row -> row.action().orElseThrow().imported() || !summaries.canOpen(row.review()))
-            .count();
-    boolean partial = seen.size() < summaries.counted().size();
-    String importedPath = request.caller().canReadHistory() ? "history?actions=open" : "overview";
+  /** Returns the partnership's overdue actions as one item. */
+  Optional<BoardOverview.Item> overdueActions(List<CountedRow> overdue) {
+    long imported = overdue.stream().filter(row -> row.action().orElseThrow().imported()).count();
+    String path =
+        imported == overdue.size() && request.caller().canReadHistory()
+            ? "history?actions=open"
+            : "actions?which=overdue";
     return overdue.stream()
         .map(CountedRow::day)
         .min(Comparator.naturalOrder())
@@ -179,16 +198,15 @@ final class WaitingItems {
             oldest ->
                 new BoardOverview.Item(
                     "To challenge",
-                    (partial ? "At least " : "") + Plural.count(overdue.size(), "overdue action"),
+                    Plural.count(overdue.size(), "overdue action"),
                     Plural.choose(overdue.size(), "It", "The oldest")
                         + " was due on "
                         + LondonTime.format(oldest)
                         + "."
                         + (imported == 0
                             ? ""
-                            : " This includes " + imported + " from imported history.")
-                        + (partial ? " Cases that you cannot open may have more." : ""),
-                    imported < overdue.size() ? "actions?which=overdue" : importedPath));
+                            : " This includes " + imported + " from imported history."),
+                    path));
   }
 
   /** Returns whether the reader may open an action, live or imported, that is still open. */

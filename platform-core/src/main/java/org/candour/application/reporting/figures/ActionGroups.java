@@ -12,12 +12,12 @@ import org.candour.engine.summary.ReviewSummary;
 public record ActionGroups(
     List<CountedRow> overdue, List<CountedRow> inProgress, List<CountedRow> completed) {
 
-  public static final List<String> LABELS = List.of("Overdue", "Open, not overdue", "Completed");
+  public static final List<Measure> MEASURES =
+      List.of(Measure.ACTIONS_OVERDUE, Measure.ACTIONS_OPEN, Measure.ACTIONS_COMPLETED);
 
-  /**
-   * Groups the actions of reviews that are already taken back to {@code day}. No one reports on an
-   * imported action, so one without a due date is in progress only in the period of its agreement.
-   */
+  public static final List<String> LABELS = MEASURES.stream().map(Measure::label).toList();
+
+  /** Groups the actions of reviews that are already taken back to {@code day}. */
   public static ActionGroups of(List<ReviewSummary> reviews, ReportPeriod period, LocalDate day) {
     return new ActionGroups(
         CountedRow.actions(reviews, action -> action.due().filter(due -> action.isOverdue(day))),
@@ -25,8 +25,7 @@ public record ActionGroups(
             reviews,
             action ->
                 Optional.of(action.due().orElse(action.agreed()))
-                    .filter(due -> action.isOpen() && !action.isOverdue(day))
-                    .filter(due -> !action.imported() || !due.isBefore(period.first()))),
+                    .filter(due -> action.isOpen() && !action.isOverdue(day))),
         CountedRow.actions(reviews, action -> completedOn(action).filter(period::contains)));
   }
 

@@ -39,14 +39,15 @@ public record Figures(
   /** Returns what a measure counts. */
   public List<CountedRow> rows(Measure measure) {
     return switch (measure) {
-      case REFERRALS -> dated(review -> Optional.of(review.received()));
-      case CLOSED -> dated(ReviewSummary::ended);
-      case OPEN -> atEnd(ReviewSummary::isRunning);
+      case REFERRALS -> referrals().dated(review -> Optional.of(review.received()));
+      case CLOSED -> notHandedOver().dated(ReviewSummary::ended);
+      case OPEN -> notHandedOver().atEnd(ReviewSummary::isRunning);
       case DECISIONS ->
-          dated(review -> review.decision().map(made -> made.day().orElse(review.received())));
-      case ON_TIME -> dated(Figures::limitMetOn);
-      case LATE -> dated(this::limitMissedOn);
-      case REVIEWS_UNDER_WAY -> full().atEnd(review -> FullReviews.concluded(review).isEmpty());
+          referrals()
+              .dated(review -> review.decision().map(made -> made.day().orElse(review.received())));
+      case ON_TIME -> referrals().dated(Figures::limitMetOn);
+      case LATE -> referrals().dated(this::limitMissedOn);
+      case REVIEWS_UNDER_WAY -> full().atEnd(FullReviews::isUnderWay);
       case REVIEWS_CONCLUDED -> full().dated(FullReviews::concluded);
       case REVIEWS_PUBLISHED -> full().dated(ReviewSummary::published);
       case ACTIONS_COMPLETED -> actions().completed();
@@ -69,9 +70,16 @@ public record Figures(
   }
 
   private Figures full() {
-    return only(
-        review ->
-            fullReviews.isStatutory(review) || fullReviews.isStatutoryOrDiscretionary(review));
+    return only(fullReviews::isStatutoryOrDiscretionary);
+  }
+
+  /** A follow-on review is part of the referral that led to it. */
+  private Figures referrals() {
+    return only(review -> !review.route().followsOn());
+  }
+
+  private Figures notHandedOver() {
+    return only(review -> review.route().handedOver().isEmpty());
   }
 
   private static Optional<LocalDate> limitMetOn(ReviewSummary review) {
@@ -82,13 +90,20 @@ public record Figures(
         .map(FirstLimit.Met::day);
   }
 
-  /** A limit is missed once, on the day after it, however much later the work is done. */
+  /**
+   * A limit is missed once, on the day after it or on a later referral, however much later the work
+   * is done.
+   */
   private Optional<LocalDate> limitMissedOn(ReviewSummary review) {
     return review
         .limit()
         .filter(
-            limit -> !limit.onTime().orElse(true) || (review.isRunning() && limit.isOverdue(day)))
-        .map(limit -> limit.due().plusDays(1));
+            limit -> !limit.onTime().orElse(true) || limit.isOverdue(review.ended().orElse(day)))
+        .map(
+            limit ->
+                limit.due().isBefore(review.received())
+                    ? review.received()
+                    : limit.due().plusDays(1));
   }
 
   private List<CountedRow> atEnd(Predicate<ReviewSummary> state) {

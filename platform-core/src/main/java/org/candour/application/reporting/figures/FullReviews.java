@@ -2,9 +2,14 @@ package org.candour.application.reporting.figures;
 
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -13,46 +18,74 @@ import org.candour.engine.summary.ReviewSummary;
  */
 public record FullReviews(Framework framework) {
 
-  private static final String STATUTORY = "statutory-review";
-  private static final String OPTIONAL_STATUTORY = "discretionary-statutory-review";
-  private static final String DISCRETIONARY = "learning-review";
-  private static final Set<String> FOLLOW_ON_TYPES = Set.of("learning review", "statutory review");
-
   public boolean isStatutory(ReviewSummary review) {
-    return isFull(review, Set.of(STATUTORY, OPTIONAL_STATUTORY));
+    return isFull(review, ReviewConcepts.STATUTORY_OUTCOMES);
   }
 
   public boolean isStatutoryOrDiscretionary(ReviewSummary review) {
-    return isFull(review, Set.of(STATUTORY, DISCRETIONARY));
+    return isFull(review, ReviewConcepts.FULL_OUTCOMES);
   }
 
   private boolean isFull(ReviewSummary review, Set<String> outcomes) {
-    if (FOLLOW_ON_TYPES.contains(review.concept())) {
-      return review
-          .decision()
-          .filter(
-              made -> !made.concepts().isEmpty() && Collections.disjoint(made.concepts(), outcomes))
-          .isEmpty();
+    if (!review.countsAsReview() || isCarriedOutElsewhere(review)) {
+      return false;
     }
-    return review
-            .decision()
-            .filter(made -> !Collections.disjoint(made.concepts(), outcomes))
-            .isPresent()
-        && (review.published().isPresent()
-            || (review.imported() && review.signedOff().isPresent())
-            || framework.caseTypes().stream()
-                .noneMatch(type -> FOLLOW_ON_TYPES.contains(type.concept())));
+    Set<String> decided = review.decision().map(ReviewSummary.Decision::concepts).orElse(Set.of());
+    if (!decided.isEmpty()) {
+      return !Collections.disjoint(decided, outcomes);
+    }
+    return isOfFollowOnType(review)
+        && (review.route().followsOn()
+            || reported(review).isPresent()
+            || framework.pathway(review.type()).filter(FullReviews::needsNoDecision).isPresent());
+  }
+
+  /** A follow-on review may be another case or another imported row, with no link to this one. */
+  private boolean isCarriedOutElsewhere(ReviewSummary review) {
+    return review.route().handedOver().isPresent()
+        || (!isOfFollowOnType(review)
+            && !review.isRunning()
+            && reported(review).isEmpty()
+            && framework.caseTypes().stream().anyMatch(FullReviews::needsNoDecision));
+  }
+
+  private static boolean needsNoDecision(ReviewType type) {
+    return ReviewConcepts.FOLLOW_ON_TYPES.contains(type.concept())
+        && PastReviewSummariser.outcomes(type).stream()
+            .allMatch(
+                option -> Collections.disjoint(option.concepts(), ReviewConcepts.FULL_OUTCOMES));
+  }
+
+  private static boolean isOfFollowOnType(ReviewSummary review) {
+    return ReviewConcepts.FOLLOW_ON_TYPES.contains(review.concept());
   }
 
   /** Returns the day of the decision to review. */
   public static LocalDate begun(ReviewSummary review) {
-    return FOLLOW_ON_TYPES.contains(review.concept())
-        ? review.received()
-        : review.decided().orElse(review.received());
+    return review
+        .decision()
+        .filter(made -> !made.concepts().isEmpty())
+        .flatMap(ReviewSummary.Decision::day)
+        .orElse(review.received());
   }
 
-  /** A review concludes when its report is signed off, although its actions keep it open. */
+  /**
+   * A review concludes when its report is signed off, although its actions keep it open. Its end
+   * stands in for that only where no report could have been recorded.
+   */
   public static Optional<LocalDate> concluded(ReviewSummary review) {
-    return review.signedOff().or(review::published).or(review::ended);
+    boolean endSuffices = review.imported() || !review.route().needsReport();
+    return reported(review)
+        .or(() -> review.ended().filter(day -> endSuffices && day.isAfter(begun(review))));
+  }
+
+  /** Whether a full review has neither concluded nor ended unfinished. */
+  static boolean isUnderWay(ReviewSummary review) {
+    return review.isRunning() && reported(review).isEmpty();
+  }
+
+  private static Optional<LocalDate> reported(ReviewSummary review) {
+    return Stream.concat(review.signedOff().stream(), review.published().stream())
+        .min(Comparator.naturalOrder());
   }
 }

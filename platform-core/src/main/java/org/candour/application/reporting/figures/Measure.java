@@ -1,5 +1,8 @@
 package org.candour.application.reporting.figures;
 
+import java.util.Locale;
+import org.candour.domain.rule.Sentence;
+
 /**
  * Something that the service counts, with the sentence that explains it beside the figure. {@link
  * Figures} does the counting. The constants' names are API codes.
@@ -45,6 +48,20 @@ public enum Measure {
 
   public String label() {
     return label;
+  }
+
+  /** Returns a label that can stand among those of every other measure. */
+  public String fullLabel() {
+    return switch (this) {
+      case CLOSED, OPEN, ON_TIME, LATE -> "Referrals " + Sentence.uncapitalise(label);
+      case ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+          "Actions " + Sentence.uncapitalise(label);
+      default -> label;
+    };
+  }
+
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   public String definition() {

@@ -25,6 +25,10 @@ import org.candour.engine.summary.ReviewSummary;
 /** The confirmed themes of live and imported reviews, with the day on which each was found. */
 public final class ThemeIndex {
 
+  /** Explains the number beside a theme. */
+  public static final String DEFINITION =
+      "A review counts once for each theme that it found in the period, and can have several.";
+
   private record Use(String theme, LocalDate day) {}
 
   private final Map<SummaryRepository.ReviewKey, List<Use>> uses = new HashMap<>();

@@ -15,6 +15,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -60,12 +61,57 @@ public record ReviewSummaryQuery(RequestContext request) {
             .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
   }
 
+  /** Returns enough to count the reviews, but not the actions, of any period since a day. */
+  public ReviewSummaries readToCountReviews(LocalDate since) {
+    return toCount(
+        withRebuilt(repository().current(request.partnership())),
+        history().activeSince(request.partnership(), since));
+  }
+
+  /** Returns enough to count the actions that are overdue today, however many cases there are. */
+  public ReviewSummaries readToCountOverdueActions() {
+    LocalDate today = LondonTime.dayOf(request.now());
+    Map<String, CaseSummary> cases = new HashMap<>();
+    List<CaseRow> outdated = new ArrayList<>();
+    for (SummaryRepository.CaseAndSummary found :
+        repository().withActionsDueBefore(request.partnership(), today)) {
+      found
+          .summary()
+          .ifPresentOrElse(
+              summary -> cases.put(found.inCase().id(), summary),
+              () -> outdated.add(found.inCase()));
+    }
+    cases.putAll(projector().rebuild(outdated));
+    return toCount(cases, history().withActionsDueBefore(request.partnership(), today));
+  }
+
+  private ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
+    return new ReviewSummaries(
+        LondonTime.dayOf(request.now()),
+        rows(cases, imported),
+        row -> ReviewSummaries.Access.COUNTED);
+  }
+
   private ReviewSummaries read(
       Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
+    Map<String, CaseSummary> cases = withRebuilt(stored);
+    return new ReviewSummaries(
+        LondonTime.dayOf(request.now()),
+        rows(cases, imported).stream().filter(wanted).toList(),
+        access(cases, imported));
+  }
+
+  private Map<String, CaseSummary> withRebuilt(Map<String, CaseSummary> stored) {
     Map<String, CaseSummary> cases = new HashMap<>(stored);
-    cases.putAll(
-        new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
-            .rebuild("", Integer.MAX_VALUE));
+    cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
+    return cases;
+  }
+
+  private SummaryProjector projector() {
+    return new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now());
+  }
+
+  private List<ReviewSummary> rows(Map<String, CaseSummary> cases, List<PastReview> imported) {
     List<ReviewSummary> rows = new ArrayList<>();
     cases.values().forEach(summary -> rows.addAll(summary.reviews()));
     PastReviewSummariser past = new PastReviewSummariser(request.data());
@@ -74,8 +120,7 @@ public record ReviewSummaryQuery(RequestContext request) {
         imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
     rows.replaceAll(tracked::remainder);
     rows.addAll(pastRows);
-    rows.removeIf(wanted.negate());
-    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases, imported));
+    return rows;
   }
 
   private Function<ReviewSummary, ReviewSummaries.Access> access(

@@ -21,8 +21,11 @@ public record SummaryProjector(
 
   /** Rebuilds up to {@code maximum} summaries after this case id, and returns them by case id. */
   public Map<String, CaseSummary> rebuild(String afterId, int maximum) {
+    return rebuild(tx.repository(SummaryRepository.class).outdated(partnership, afterId, maximum));
+  }
+
+  Map<String, CaseSummary> rebuild(List<CaseRow> rows) {
     SummaryRepository repository = tx.repository(SummaryRepository.class);
-    List<CaseRow> rows = repository.outdated(partnership, afterId, maximum);
     List<StoredCase> cases = data.cases().inBatches(rows);
     Map<String, CaseSummary> rebuilt = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.actions;
 
-import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.actions.ActionRepository;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
 import org.jspecify.annotations.Nullable;
@@ -29,21 +27,10 @@ public final class AssignedActionQuery {
 
   private final RequestContext request;
 
-  private final boolean withOverdue;
   private @Nullable List<ActionItem> forBusinessUnit;
 
   public AssignedActionQuery(RequestContext request) {
-    this(request, false);
-  }
-
-  private AssignedActionQuery(RequestContext request, boolean withOverdue) {
     this.request = request;
-    this.withOverdue = withOverdue;
-  }
-
-  /** Returns a query that answers {@link #all} and {@link #overdue} from one statement. */
-  public static AssignedActionQuery withOverdue(RequestContext request) {
-    return new AssignedActionQuery(request, true);
   }
 
   /**
@@ -65,24 +52,10 @@ public final class AssignedActionQuery {
         .toList();
   }
 
-  /** Returns every overdue action visible to the caller, regardless of owner. */
-  public List<ActionItem> overdue() {
-    LocalDate today = LondonTime.dayOf(request.now());
-    return withOverdue
-        ? select(
-            overdueFilter(), item -> item.row().state().isOpen() && item.row().by().isBefore(today))
-        : list(overdueFilter());
-  }
-
-  private ActionFilter overdueFilter() {
-    return ActionFilter.open().before(LondonTime.dayOf(request.now()));
-  }
-
   /** Picks a filter's matches from the rows read together, unless those were cut short. */
   private List<ActionItem> select(ActionFilter filter, Predicate<ActionItem> matches) {
     if (forBusinessUnit == null) {
-      forBusinessUnit =
-          list(ASSIGNED.or(withOverdue ? List.of(WAITING, overdueFilter()) : List.of(WAITING)));
+      forBusinessUnit = list(ASSIGNED.or(List.of(WAITING)));
     }
     return forBusinessUnit.size() < ActionRepository.MOST
         ? forBusinessUnit.stream().filter(matches).toList()

@@ -8,23 +8,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.HomeListRepository;
 import org.candour.application.common.store.HomeListRepository.HomeList;
-import org.candour.application.common.store.progress.ProgressRepository;
-import org.candour.application.common.store.progress.ReviewItem;
 import org.candour.application.policy.PolicyApprovers;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.FigureQuery;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.application.work.worklist.ListService;
 import org.candour.application.work.worklist.TaskQuery;
-import org.candour.application.work.worklist.VisibleProgress;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -48,9 +49,6 @@ record HomeQuery(
   private static final int CALENDAR_DAYS = 37;
   private static final int MEMBER_MEETING_DAYS = 120;
 
-  /** The most reviews that are checked against their journals for the timeliness figure. */
-  private static final int MAX_CHECKED = 10;
-
   static HomeQuery of(RequestContext request) {
     WorkListQueries lists = new WorkListQueries(request);
     Set<HomeList> withRows =
@@ -64,7 +62,7 @@ record HomeQuery(
         lists,
         withRows.contains(HomeList.EXCLUSIONS) ? scope : scope.excludedFromNoCase(),
         withRows,
-        AssignedActionQuery.withOverdue(request));
+        new AssignedActionQuery(request));
   }
 
   static boolean requiresDeclarations(RequestContext request) {
@@ -80,6 +78,8 @@ record HomeQuery(
         LondonTime.endOf(today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings = ahead.until(end);
+    FigureQuery query = new FigureQuery(request);
+    Optional<Figures> figures = chair ? Optional.of(query.reviewsThisYear()) : Optional.empty();
     return new HomeView(
         request.caller(),
         request.now(),
@@ -90,7 +90,10 @@ record HomeQuery(
         meetings,
         to.everyCase() ? Optional.empty() : meetings.stream().findFirst().map(ahead::details),
         request.caller().inBusinessUnit() ? overdueActions() : List.of(),
-        chair ? timeliness() : Optional.empty(),
+        figures.flatMap(HomeQuery::timeliness),
+        figures
+            .map(year -> query.totals(year, List.of(Measure.REVIEWS_UNDER_WAY)))
+            .orElse(List.of()),
         contact || role == PrimaryRole.REVIEWER
             ? BusinessUnitContact.find(request, Optional.empty())
             : Optional.empty());
@@ -134,37 +137,33 @@ record HomeQuery(
   }
 
   private List<HomeView.AgencyCount> overdueActions() {
-    Map<String, Integer> counts = new TreeMap<>();
-    actions.overdue().forEach(item -> counts.merge(item.row().agency(), 1, Integer::sum));
+    if (!withRows.contains(HomeList.OPEN_ACTIONS)
+        && !withRows.contains(HomeList.IMPORTED_HISTORY)) {
+      return List.of();
+    }
     Register register = request.caller().framework().register();
-    return counts.entrySet().stream()
+    Map<String, List<CountedRow>> byAgency =
+        new FigureQuery(request)
+            .overdueActions().stream()
+                .collect(
+                    Collectors.groupingBy(
+                        row -> row.action().orElseThrow().agency(),
+                        TreeMap::new,
+                        Collectors.toList()));
+    return byAgency.entrySet().stream()
         .map(
-            count ->
+            own ->
                 new HomeView.AgencyCount(
-                    count.getKey(), register.agencyName(count.getKey()), count.getValue()))
+                    own.getKey(), own.getValue().get(0).owner(register), own.getValue().size()))
         .sorted(Comparator.comparingInt(HomeView.AgencyCount::count).reversed())
         .toList();
   }
 
-  /** Where declarations are required, a review counts only once the caller has made them. */
-  private Optional<HomeView.Timeliness> timeliness() {
-    boolean checked = requiresDeclarations(request);
-    int maximum = checked ? MAX_CHECKED : ListRows.COUNT_CAP;
-    List<ReviewItem> items =
-        request
-            .tx()
-            .repository(ProgressRepository.class)
-            .concludedSince(request.partnership(), to, today().withDayOfYear(1), maximum);
-    List<ReviewTimeliness> results =
-        (checked
-                ? new VisibleProgress(request, to)
-                    .check(items).stream().map(VisibleProgress.Review::row)
-                : items.stream().map(ReviewItem::row))
-            .flatMap(row -> row.timeliness().stream())
-            .toList();
-    int onTime = (int) results.stream().filter(ReviewTimeliness::onTime).count();
-    return results.isEmpty()
+  private static Optional<HomeView.Timeliness> timeliness(Figures figures) {
+    int onTime = figures.count(Measure.ON_TIME);
+    int total = onTime + figures.count(Measure.LATE);
+    return total == 0
         ? Optional.empty()
-        : Optional.of(new HomeView.Timeliness(onTime, results.size(), items.size() == maximum));
+        : Optional.of(new HomeView.Timeliness(onTime, total, false));
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.figures.Total;
 
 /**
  * Everything on a user's home page. Parts that do not apply to their role are empty.
@@ -25,6 +26,7 @@ public record HomeView(
     Optional<NextMeeting> nextMeeting,
     List<AgencyCount> overdueActions,
     Optional<Timeliness> timeliness,
+    List<Total> totals,
     Optional<BusinessUnitContact> contact) {
 
   /**
@@ -59,9 +61,9 @@ public record HomeView(
   public record AgencyCount(String agency, String name, int count) {}
 
   /**
-   * How many reviews met their first time limit this calendar year.
+   * How many reviews met their first time limit in this reporting year.
    *
-   * @param latestOnly whether only the latest reviews were counted
+   * @param latestOnly always false; a released API field
    */
   public record Timeliness(int onTime, int total, boolean latestOnly) {}
 }

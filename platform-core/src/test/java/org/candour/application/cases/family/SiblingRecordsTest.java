@@ -28,7 +28,6 @@ import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.Viewpoint;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.CaseSubject;
@@ -226,16 +225,7 @@ class SiblingRecordsTest {
             .map(review -> new CountedRow(review, review.received()))
             .toList();
 
-    assertThat(
-            new Viewpoint(summaries, Viewpoint.Purpose.READER)
-                .counting(rows)
-                .people(rows, "received"))
+    assertThat(CountedRow.people(rows, "received"))
         .contains("1 review received is about 2 people.");
-    assertThat(
-            new Viewpoint(summaries, Viewpoint.Purpose.RELEASE)
-                .counting(rows)
-                .people(rows, "received"))
-        .as("a small number, for the public")
-        .isEmpty();
   }
 }

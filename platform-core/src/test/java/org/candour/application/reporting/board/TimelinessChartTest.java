@@ -6,10 +6,11 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.Northshire;
 import org.candour.engine.TestDates;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock.Unit;
@@ -43,11 +44,14 @@ class TimelinessChartTest {
   }
 
   private static Chart chart(LocalDate day, ReviewSummary... reviews) {
+    ReviewSummaries summaries =
+        new ReviewSummaries(day, List.of(reviews), row -> ReviewSummaries.Access.OPEN);
     return new TimelinessChart(
-            new Viewpoint(
-                new ReviewSummaries(day, List.of(reviews), row -> ReviewSummaries.Access.OPEN),
-                Viewpoint.Purpose.READER),
-            ReportPeriod.containing(day, Month.APRIL, ReportPeriod.YEAR),
+            Figures.of(
+                Northshire.FIRST,
+                summaries,
+                ReportPeriod.containing(day, Month.APRIL, ReportPeriod.YEAR)),
+            summaries,
             TestDates.CALENDAR)
         .chart();
   }
@@ -100,7 +104,8 @@ class TimelinessChartTest {
             one.position(),
             List.of(),
             List.of(),
-            2);
+            2,
+            ReviewSummary.Route.ORDINARY);
 
     assertThat(chart(DUE, one, three).note())
         .contains("2 reviews counted here are about 4 people.");

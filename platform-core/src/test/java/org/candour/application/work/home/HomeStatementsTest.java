@@ -15,7 +15,6 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.UnconfirmedAttendanceRow;
-import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.actions.ActionRepository;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.application.reviews.actions.AssignedActionQuery;
@@ -89,7 +88,9 @@ class HomeStatementsTest {
     List<String> sent = repeated(at, "manager");
 
     assertThat(sent).hasSizeLessThanOrEqualTo(20);
-    assertThat(sent).filteredOn(sql -> sql.contains("from case_action")).hasSize(1);
+    assertThat(sent)
+        .filteredOn(sql -> sql.contains("from case_action") && !sql.startsWith("select exists"))
+        .hasSize(1);
     assertThat(sent).filteredOn(sql -> sql.contains("from review_progress")).hasSize(2);
     assertThat(sent).filteredOn(sql -> sql.contains("from draft ")).hasSize(1);
   }
@@ -123,21 +124,11 @@ class HomeStatementsTest {
     addActions(db, overdue);
     QueryRunner queries = at.casework().home().queries();
 
-    List<List<ActionItem>> lists =
-        queries
-            .read(
-                at.user("manager"),
-                request -> {
-                  AssignedActionQuery actions = AssignedActionQuery.withOverdue(request);
-                  return List.of(actions.all(), actions.overdue());
-                })
-            .orElseThrow();
-
-    assertThat(lists.get(0))
+    assertThat(
+            queries
+                .read(at.user("manager"), request -> new AssignedActionQuery(request).all())
+                .orElseThrow())
         .extracting(item -> item.row().action())
         .containsExactly("own", "reported");
-    assertThat(lists.get(1))
-        .hasSize(overdue)
-        .allMatch(item -> item.row().action().startsWith("late-"));
   }
 }

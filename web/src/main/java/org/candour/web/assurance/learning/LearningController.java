@@ -20,6 +20,7 @@ import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.AttendeeRole;
@@ -49,6 +50,7 @@ public class LearningController extends AbstractController {
   private static final Control<LocalDate> BRIEFED_ON =
       Control.date("on", "The date they were briefed").required("Enter the date they were briefed");
 
+  @Inject BoardOverviewService boardOverviewService;
   @Inject LearningService learningService;
   @Inject SharingService sharingService;
   @Inject EmailAvailability email;
@@ -69,7 +71,7 @@ public class LearningController extends AbstractController {
     return PageResponses.show(
         "learning/library.vm",
         Page.of(library.caller(), MenuSection.LEARNING, "Learning"),
-        LibraryPage.of(library, filter));
+        LibraryPage.of(library, filter, boardOverviewService.themes(user())));
   }
 
   @GET

@@ -1,13 +1,16 @@
 package org.candour.web.assurance.learning;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.common.request.Caller;
+import org.candour.document.chart.Chart;
 import org.candour.domain.learning.Theme;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
+import org.candour.web.common.charts.ChartCard;
 import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Question;
 
@@ -22,11 +25,13 @@ public record LibraryPage(
     String heading,
     List<LearningItemCard> items,
     Pager pager,
-    List<ThemeRow> counts) {
+    List<ThemeRow> counts,
+    List<ChartCard> charts) {
   /** One theme, with how often it has been used. */
   public record ThemeRow(String name, String href, int findings, int recommendations) {}
 
-  static LibraryPage of(LearningLibrary library, LearningLibrary.Filter filter) {
+  static LibraryPage of(
+      LearningLibrary library, LearningLibrary.Filter filter, Optional<Chart> themes) {
     Caller caller = library.caller();
     String kind = filter.kind().map(LearningLibrary.Kind::code).orElse("");
     String url = LearningUrls.library(caller);
@@ -72,6 +77,7 @@ public record LibraryPage(
                         LearningUrls.theme(caller, count.theme().id()),
                         count.findings(),
                         count.recommendations()))
-            .toList());
+            .toList(),
+        themes.filter(chart -> !chart.rows().isEmpty()).map(ChartCard::of).stream().toList());
   }
 }

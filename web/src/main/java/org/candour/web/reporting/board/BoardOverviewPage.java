@@ -3,6 +3,7 @@ package org.candour.web.reporting.board;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.figures.Total;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -22,6 +23,7 @@ public record BoardOverviewPage(
     int moreWaiting,
     List<Link> years,
     List<ChartCard> charts,
+    List<Total> totals,
     List<BoardOverview.Item> changes,
     String asAt,
     String coverage,
@@ -68,11 +70,9 @@ public record BoardOverviewPage(
             ChartCard.of(
                 overview.topics().timeliness(),
                 Link.to("See the review log", base + "/overview/reviews" + query))),
+        overview.totals(),
         overview.changes(),
-        LondonTime.format(overview.asAt())
-            + (overview.asAt().equals(overview.today())
-                ? ""
-                : ", except live reviews, which are as at today"),
+        LondonTime.format(overview.asAt()),
         overview.coverage(),
         overview.sparse() && overview.caller().canManageHistory() ? base + "/history" : "");
   }

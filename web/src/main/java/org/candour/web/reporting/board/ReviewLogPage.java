@@ -3,13 +3,19 @@ package org.candour.web.reporting.board;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.reporting.board.ReviewLog;
+import org.candour.application.reporting.figures.Total;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
 /** View model of the review log. */
 public record ReviewLogPage(
-    String year, String download, List<String> columns, List<Line> lines, String coverage) {
+    String year,
+    String download,
+    List<String> columns,
+    List<Line> lines,
+    String coverage,
+    List<Total> totals) {
 
   /** One review. Its link has no address if the reader cannot open it. */
   public record Line(Link review, List<String> cells) {}
@@ -36,6 +42,7 @@ public record ReviewLogPage(
                                         : cell.toString())
                             .toList()))
             .toList(),
-        log.coverage());
+        log.coverage(),
+        log.totals());
   }
 }

@@ -17,6 +17,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ActionsController extends AbstractController {
   @Inject ActionService actionService;
+  @Inject BoardOverviewService boardOverviewService;
   @Inject CaseService caseService;
   @Inject HistoryService historyService;
   @Inject EmailAvailability email;
@@ -76,7 +78,8 @@ public class ActionsController extends AbstractController {
                     caller,
                     criteria,
                     LondonTime.dayOf(now()),
-                    historyService.countOpenActions(user()))));
+                    historyService.countOpenActions(user()),
+                    boardOverviewService.overdueActions(user()).stream().toList())));
   }
 
   /** Sends reminders for all overdue actions, with one command per case. */
@@ -128,6 +131,7 @@ public class ActionsController extends AbstractController {
             actionService.listAll(caller.user(), criteria),
             caller,
             criteria,
-            LondonTime.dayOf(now())));
+            LondonTime.dayOf(now()),
+            boardOverviewService.actionTotals(user())));
   }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
@@ -34,6 +35,7 @@ public record ActionsPage(
     String board,
     String sheet,
     boolean canRemind,
+    List<Total> totals,
     int imported,
     String history,
     boolean canImport) {
@@ -43,7 +45,8 @@ public record ActionsPage(
       Caller caller,
       ActionSearchCriteria criteria,
       LocalDate today,
-      int imported) {
+      int imported,
+      List<Total> totals) {
     String base = base(caller);
     String query = ActionFilterParams.toQueryString(criteria);
     return new ActionsPage(
@@ -65,6 +68,7 @@ public record ActionsPage(
         base + "/file" + query,
         caller.canChangeCases()
             && page.rows().stream().anyMatch(actionView -> actionView.action().isOverdue(today)),
+        totals,
         imported,
         Urls.of("p", caller.user().partnership().value(), "history"),
         HistoryService.canImport(caller));

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.rule.Plural;
@@ -17,7 +18,8 @@ import org.candour.domain.time.LondonTime;
  *
  * @param message a summary with the number of actions and the report date
  */
-public record BoardReportPage(String name, String message, List<Part> parts, String sheet) {
+public record BoardReportPage(
+    String name, String message, List<Part> parts, String sheet, List<Total> totals) {
 
   /**
    * The actions for one recommendation of a case.
@@ -27,7 +29,11 @@ public record BoardReportPage(String name, String message, List<Part> parts, Str
   public record Part(String from, String recommendation, List<ActionLine> actions) {}
 
   static BoardReportPage of(
-      List<ActionView> actions, Caller caller, ActionSearchCriteria criteria, LocalDate today) {
+      List<ActionView> actions,
+      Caller caller,
+      ActionSearchCriteria criteria,
+      LocalDate today,
+      List<Total> totals) {
     Map<List<String>, List<ActionLine>> parts = new LinkedHashMap<>();
     for (ActionView view : actions) {
       ActionLine line = ActionLine.of(view, today);
@@ -39,21 +45,20 @@ public record BoardReportPage(String name, String message, List<Part> parts, Str
               key -> new ArrayList<>())
           .add(line);
     }
-    long overdue =
-        actions.stream().filter(actionView -> actionView.action().isOverdue(today)).count();
+
     return new BoardReportPage(
         caller.framework().name(),
-        Plural.count(actions.size(), "action")
+        "This lists "
+            + Plural.count(actions.size(), "action")
             + " ("
             + criteria.which().label().toLowerCase(java.util.Locale.UK)
-            + "), "
-            + (overdue == 0 ? "none" : overdue)
-            + " overdue, on "
+            + ") that you can open, on "
             + LondonTime.format(today)
             + ".",
         parts.entrySet().stream()
             .map(e -> new Part(e.getKey().get(0), e.getKey().get(1), e.getValue()))
             .toList(),
-        ActionsPage.base(caller) + "/file" + ActionFilterParams.toQueryString(criteria));
+        ActionsPage.base(caller) + "/file" + ActionFilterParams.toQueryString(criteria),
+        totals);
   }
 }

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.work.home.HomeView;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -38,6 +39,7 @@ public record HomePage(
     OverdueActions overdueActions,
     Meetings meetings,
     List<Timeliness> timeliness,
+    List<Total> totals,
     List<ContactCard> contact,
     List<Link> more) {
   private static final int MAX_LATER_MEETINGS = 4;
@@ -60,7 +62,7 @@ public record HomePage(
    *
    * @param others how many further agencies have overdue actions
    */
-  public record OverdueActions(String heading, List<Bar> bars, int others) {}
+  public record OverdueActions(String heading, String definition, List<Bar> bars, int others) {}
 
   /** One agency's overdue actions, with the bar's width as a percentage of the longest. */
   public record Bar(String agency, String href, int count, int percent) {}
@@ -88,6 +90,7 @@ public record HomePage(
         overdueActions(view.overdueActions(), base),
         meetings(view),
         view.timeliness().map(HomePage::timeliness).stream().toList(),
+        view.totals(),
         ContactCard.of(view.contact()),
         caller.role() == PrimaryRole.BUSINESS_UNIT
             ? List.of()
@@ -188,9 +191,8 @@ public record HomePage(
   private static OverdueActions overdueActions(List<HomeView.AgencyCount> counts, String base) {
     int total = counts.stream().mapToInt(HomeView.AgencyCount::count).sum();
     return new OverdueActions(
-        total == 0
-            ? "No overdue actions"
-            : Sentence.capitalise(Counts.of(total, ActionRepository.MOST - 1, "overdue action")),
+        total == 0 ? "No overdue actions" : Sentence.capitalise(Counts.of(total, "overdue action")),
+        Measure.ACTIONS_OVERDUE.definition(),
         counts.stream()
             .limit(MAX_AGENCIES)
             .map(
@@ -206,9 +208,11 @@ public record HomePage(
 
   private static Timeliness timeliness(HomeView.Timeliness figures) {
     return new Timeliness(
-        figures.onTime() + " of " + Counts.of(figures.total(), "review") + " on time this year",
-        (figures.latestOnly() ? "The latest reviews" : "Reviews")
-            + " that you can read, measured against their first time limit.",
+        figures.onTime()
+            + " of "
+            + Counts.of(figures.total(), "review")
+            + " on time this reporting year",
+        Measure.ON_TIME.definition(),
         100 * figures.onTime() / figures.total());
   }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.progress.ReviewProgressRow;
 import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
 import org.candour.application.work.home.HomeView;
@@ -80,7 +81,8 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     return new ReviewTable(
         reviews.total() == 0
             ? "Live reviews"
-            : Sentence.capitalise(Counts.of(reviews.total(), ListRows.COUNT_CAP, "live review")),
+            : Sentence.capitalise(Counts.of(reviews.total(), ListRows.COUNT_CAP, "live review"))
+                + (view.caller().role() == PrimaryRole.CHAIR ? " that you can open" : ""),
         reviews.total() > reviews.rows().size() && !reviews.rows().isEmpty()
             ? "Showing the " + reviews.rows().size() + " most urgent."
             : "",

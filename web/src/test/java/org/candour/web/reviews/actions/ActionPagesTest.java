@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.actions.ActionExport;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
@@ -154,15 +156,17 @@ class ActionPagesTest {
                 view.caller(),
                 criteria,
                 TODAY,
-                2));
+                2,
+                List.of(new Total(Measure.ACTIONS_OVERDUE, 7))));
+    assertTrue(list.contains("Actions overdue in the whole partnership: 7"), list);
     assertTrue(list.contains("2 open imported actions"), list);
     assertTrue(list.contains("Awaiting sign-off"), list);
     String board =
         TestPageRenderer.page(
             "actions/board.vm",
             Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
-            BoardReportPage.of(List.of(action(view)), view.caller(), criteria, TODAY));
-    assertTrue(board.contains("1 action (all), none overdue, on 16 March 2026."), board);
+            BoardReportPage.of(List.of(action(view)), view.caller(), criteria, TODAY, List.of()));
+    assertTrue(board.contains("1 action (all) that you can open, on 16 March 2026."), board);
   }
 
   @Test

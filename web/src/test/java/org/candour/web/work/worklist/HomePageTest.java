@@ -14,6 +14,8 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.commission.AssignedReview;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeView;
@@ -80,6 +82,7 @@ class HomePageTest {
             new HomeView.AgencyCount("police", "Police", 4),
             new HomeView.AgencyCount("icb", "Health", 1)),
         Optional.of(new HomeView.Timeliness(3, 4, false)),
+        List.of(new Total(Measure.REVIEWS_UNDER_WAY, 2)),
         Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())));
   }
 

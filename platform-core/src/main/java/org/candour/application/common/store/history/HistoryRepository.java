@@ -23,4 +23,10 @@ public interface HistoryRepository {
 
   /** Deletes reviews with their items. */
   void delete(PartnershipId partnership, List<String> ids);
+
+  /** Like {@link #withoutText}, for those with an open action that was due before a day. */
+  List<PastReview> withActionsDueBefore(PartnershipId partnership, LocalDate day);
+
+  /** Like {@link #withoutText}, for those that are unfinished or have a date on or after a day. */
+  List<PastReview> activeSince(PartnershipId partnership, LocalDate day);
 }

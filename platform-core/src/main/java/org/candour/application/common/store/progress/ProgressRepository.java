@@ -1,7 +1,6 @@
 package org.candour.application.common.store.progress;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
@@ -57,10 +56,6 @@ public interface ProgressRepository {
       Instant until,
       long mostPassed,
       int mostEnding);
-
-  /** Returns the reviews whose first time limit was concluded on or after a day, latest first. */
-  List<ReviewItem> concludedSince(
-      PartnershipId partnership, AccessScope scope, LocalDate day, int maximum);
 
   /** Returns the cases with a matching review, newest first. */
   List<CaseRow> matching(

@@ -3,6 +3,7 @@ package org.candour.application.common.store.summary;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
@@ -14,6 +15,9 @@ public interface SummaryRepository {
   /** A review within a case. */
   record ReviewKey(String caseId, String review) {}
 
+  /** A case, with its summary if that is valid. */
+  record CaseAndSummary(CaseRow inCase, Optional<CaseSummary> summary) {}
+
   void put(PartnershipId partnership, CaseRow inCase, CaseSummary summary);
 
   /** Returns the valid summaries by case id, without checking access. */
@@ -21,6 +25,9 @@ public interface SummaryRepository {
 
   /** Like {@link #current}, but leaves out cases that last changed well before the day. */
   Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day);
+
+  /** Returns the cases with an open action that was due before a day, without checking access. */
+  List<CaseAndSummary> withActionsDueBefore(PartnershipId partnership, LocalDate day);
 
   /** Returns up to {@code maximum} cases after this id that have no valid summary, in id order. */
   List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum);

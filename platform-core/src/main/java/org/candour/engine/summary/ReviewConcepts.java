@@ -1,0 +1,20 @@
+package org.candour.engine.summary;
+
+import java.util.Set;
+
+/** The terms for full reviews in the vocabulary that all partnerships share. */
+public final class ReviewConcepts {
+
+  /** The outcomes that lead to a review under a statute. */
+  public static final Set<String> STATUTORY_OUTCOMES =
+      Set.of("statutory-review", "discretionary-statutory-review");
+
+  /** The outcomes that lead to any full review. */
+  public static final Set<String> FULL_OUTCOMES =
+      Set.of("statutory-review", "discretionary-statutory-review", "learning-review");
+
+  /** The types that can carry out a decision that was made in another review. */
+  public static final Set<String> FOLLOW_ON_TYPES = Set.of("learning review", "statutory review");
+
+  private ReviewConcepts() {}
+}
