@@ -5,8 +5,8 @@ paths:
       tags: [scrutiny]
       summary: Compare partnerships using common categories
       description: >
-        Covers the partnerships in which the caller is a scrutineer; 404 if there are none. Counts from 1 to 4 are
-        suppressed. Recorded in each partnership's access log.
+        Covers the partnerships in which the caller is a scrutineer; 404 if there are none. Follows the referrals
+        received between two dates, without imported history. Recorded in each partnership's access log.
       parameters:
         - name: from
           in: query
@@ -49,12 +49,28 @@ paths:
               schema: { $ref: "#/components/schemas/ScrutinyReviews" }
         "400": { $ref: "#/components/responses/BadInput" }
         "429": { $ref: "#/components/responses/TooOften" }
+  /scrutiny/measures:
+    get:
+      operationId: compareMeasures
+      tags: [scrutiny]
+      summary: Compare every measure across partnerships
+      description: "The figures of the comparison page, which agree with each overview. Not found if the period or type is not offered. Recorded in each access log."
+      parameters:
+        - { name: year, in: query, description: "The first month of the last reporting year, such as `2026-04`: this year (the default) or one of the 5 before it.", schema: { type: string, maxLength: 7 } }
+        - { name: years, in: query, description: "From 1 to 3. By default 3, or 1 if `year` is given.", schema: { type: integer } }
+        - { name: type, in: query, description: "The type of review, from `types`. By default, `all`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The figures.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyMeasures" }
   /scrutiny/outcomes:
     get:
       operationId: compareOutcomes
       tags: [scrutiny]
       summary: Compare outcomes and timeliness across partnerships
-      description: "Numbers are exact where the caller may open every counted review. Elsewhere they are given only for the latest three years, with small numbers withheld. Recorded in each access log."
+      description: "Follows the referrals received in some calendar years, with imported history. For the figures of the comparison page, use `/scrutiny/measures`. Recorded in each access log."
       parameters:
         - { name: year, in: query, description: "The last year. By default, this one.", schema: { type: integer } }
         - { name: years, in: query, description: "From 1 to 3. By default 3, or 1 if `year` is given.", schema: { type: integer } }
@@ -70,7 +86,7 @@ paths:
       operationId: getOutcomesPaperWord
       tags: [scrutiny]
       summary: Download the comparison as a board paper for Word
-      description: "It covers the latest three calendar years and withholds small numbers."
+      description: "It covers the latest three reporting years."
       parameters:
         - { name: type, in: query, description: "The type of review, from `types`.", schema: { type: string } }
       responses:
@@ -84,7 +100,7 @@ paths:
       operationId: getOutcomesPaperPdf
       tags: [scrutiny]
       summary: Download the comparison as a board paper in PDF
-      description: "It covers the latest three calendar years and withholds small numbers."
+      description: "It covers the latest three reporting years."
       parameters:
         - { name: type, in: query, description: "The type of review, from `types`.", schema: { type: string } }
       responses:
@@ -454,7 +470,7 @@ components:
   schemas:
     ShownNumber:
       x-record: org.candour.api.reporting.comparison.PartnershipComparisonResponse$Shown
-      description: "A count or, if it is suppressed, a threshold: the count (or the remainder of the total) is below the threshold but not zero."
+      description: "A number. None is withheld, so `fewerThan` is always absent."
     ScrutinyFigures:
       x-record: org.candour.api.reporting.comparison.PartnershipComparisonResponse
     ScrutinyRow:
@@ -540,9 +556,16 @@ components:
       x-record: org.candour.api.reporting.history.PastReviewResponse$RemovalResponse
       properties:
         reviews: { description: "How many past reviews were deleted or changed." }
+    ScrutinyMeasures:
+      x-record: org.candour.api.reporting.comparison.MeasuresResponse
+    ScrutinyPartnershipMeasures:
+      x-record: org.candour.api.reporting.comparison.MeasuresResponse$Compared
+      description: "Outcomes and full reviews are left out while the caller is auditing blind."
+    ScrutinyMeasure:
+      x-record: org.candour.api.reporting.comparison.MeasuresResponse$Total
     ScrutinyOutcomes:
       x-record: org.candour.api.reporting.comparison.OutcomesResponse
-      description: "Outcomes and timeliness by partnership. A withheld number is absent."
+      description: "Outcomes and timeliness by partnership. A number that a blind audit hides is absent."
       additionalProperties: true
       properties:
         notes: { description: "What the totals leave out or withhold." }
@@ -552,7 +575,7 @@ components:
       additionalProperties: true
       properties:
         exact: { description: "Whether the caller may open every counted review." }
-        leavesOut: { description: "Whether any case is closed to the caller, and so not counted." }
+        leavesOut: { description: "Always false: totals include cases that are closed to the caller." }
     ScrutinyShare:
       x-record: org.candour.api.reporting.comparison.OutcomesResponse$Share
       description: "The decisions with one outcome."
@@ -568,7 +591,7 @@ components:
       description: "The partnership’s own time limit."
       additionalProperties: true
     ScrutinyElapsed:
-      x-record: org.candour.api.reporting.comparison.OutcomesResponse$Elapsed
+      x-record: org.candour.api.reporting.comparison.OutcomesResponse$TimeTaken
       description: "Calendar days from the referral."
       additionalProperties: true
     ScrutinyCountedReview:

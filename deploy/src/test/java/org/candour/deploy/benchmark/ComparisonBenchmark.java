@@ -22,7 +22,6 @@ import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.comparison.Comparison;
-import org.candour.application.reporting.comparison.Years;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InitialAppointment;
@@ -81,8 +80,8 @@ class ComparisonBenchmark {
       for (int run = 0; run < millis.length; run++) {
         long start = System.nanoTime();
         Comparison comparison =
-            casework.comparisons().compare(SCRUTINEER, Years.standard(today), "").orElseThrow();
-        assertThat(comparison.charts()).allMatch(chart -> chart.toSvg().isPresent());
+            casework.comparisons().compare(SCRUTINEER, Comparison.Choice.of("")).orElseThrow();
+        assertThat(comparison.charts().subList(0, 4)).allMatch(chart -> chart.toSvg().isPresent());
         millis[run] = (System.nanoTime() - start) / 1_000_000;
         assertThat(comparison.partnerships()).hasSize(PARTNERSHIPS);
       }

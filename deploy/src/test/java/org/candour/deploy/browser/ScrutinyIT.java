@@ -42,7 +42,7 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Imran Qureshi");
     assertEquals(200, page.navigate("/scrutiny").status());
-    v.assertShows("The paper withholds numbers from 1 to 4");
+    v.assertShows("Download this comparison");
     checkPage(page, "compare", narrow);
     for (String name : List.of("home", "concerns", "audits", "recommendations", "diary")) {
       assertEquals(200, page.navigate("/scrutiny/" + name).status());

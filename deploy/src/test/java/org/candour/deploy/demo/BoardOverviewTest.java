@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -16,10 +17,11 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
-import org.candour.application.reporting.comparison.Years;
+import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.engine.summary.ActionSummary;
-import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.reporting.board.BoardOverviewPage;
 import org.candour.web.reporting.board.ReviewLogPage;
 import org.candour.web.reporting.history.OpenActionsPage;
@@ -205,33 +207,26 @@ class BoardOverviewTest {
   }
 
   @Test
-  void the_comparison_reads_only_the_reviews_of_its_period() {
-    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2021, 12, 31));
-    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2022, 1, 1));
-    TenantUser scrutineer = user("mk-together", "imran-qureshi");
+  void the_comparison_counts_an_adult_decision_in_the_reporting_year_in_which_it_was_made() {
+    fixture.importReviews(MK, 1, "adult-rapid-review", "sar", LocalDate.of(2022, 3, 31));
+    Function<String, PartnershipFigures> in =
+        year ->
+            fixture
+                .casework
+                .comparisons()
+                .compare(
+                    user("mk-together", "imran-qureshi"),
+                    new Comparison.Choice(year, "1", "adult review"))
+                .orElseThrow()
+                .partnerships()
+                .get(0);
 
-    assertThat(
-            fixture
-                .casework
-                .comparisons()
-                .compare(scrutineer, new Years(2021, 1), "")
-                .orElseThrow()
-                .partnerships()
-                .get(0)
-                .openable())
-        .singleElement()
-        .satisfies(review -> assertThat(review.actions()).hasSize(1));
-    assertThat(
-            fixture
-                .casework
-                .comparisons()
-                .compare(scrutineer, new Years(2026, 1), "")
-                .orElseThrow()
-                .partnerships()
-                .get(0)
-                .openable())
-        .isNotEmpty()
-        .noneMatch(ReviewSummary::imported);
+    assertThat(List.of(Measure.REFERRALS, Measure.DECISIONS))
+        .map(in.apply("2021-04")::count)
+        .containsExactly(1, 0);
+    assertThat(List.of(Measure.REFERRALS, Measure.DECISIONS))
+        .map(in.apply("2022-04")::count)
+        .containsExactly(0, 1);
   }
 
   private static String firstType(TenantUser user) {

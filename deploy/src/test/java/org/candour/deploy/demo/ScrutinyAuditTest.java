@@ -42,9 +42,9 @@ import org.candour.application.common.command.ScrutinyAuditCommand.SubmitScrutin
 import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.PartnershipJournal;
+import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
-import org.candour.application.reporting.comparison.Years;
-import org.candour.application.reporting.smallnumbers.Count;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
@@ -167,7 +167,7 @@ class ScrutinyAuditTest {
   private PartnershipFigures figures(TenantUser user) {
     return casework
         .comparisons()
-        .compare(user, Years.standard(TODAY), "rapid review")
+        .compare(user, Comparison.Choice.of("rapid review"))
         .orElseThrow()
         .partnerships()
         .get(0);
@@ -182,7 +182,7 @@ class ScrutinyAuditTest {
 
   private void while_blind_the_case_is_closed_and_only_the_papers_are_shown() throws IOException {
     String audit = begin(IMRAN, "thematic-scrutiny");
-    long decided = figures(IMRAN).decided().value().orElseThrow();
+    long decided = figures(IMRAN).count(Measure.DECISIONS);
     ScrutinyAuditView.Work work = work(IMRAN, audit, new TakeScrutinySample(RECENT, 50, "1", true));
 
     assertThat(work.cases())
@@ -229,8 +229,10 @@ class ScrutinyAuditTest {
       }
     }
     assertThat(files).isPositive();
-    assertThat(figures(IMRAN).leavesOut()).isTrue();
-    assertThat(figures(IMRAN).decided()).isEqualTo(Count.exact(decided - rapid));
+    assertThat(figures(IMRAN).outcomes()).isEmpty();
+    assertThat(figures(IMRAN).text(Measure.REVIEWS_UNDER_WAY)).isEqualTo("Hidden");
+    assertThat(figures(IMRAN).count(Measure.DECISIONS)).isEqualTo(decided);
+    assertThat(figures(IMRAN).listed(Measure.DECISIONS)).hasSize((int) (decided - rapid));
     assertThat(
             audits
                 .view(IMRAN, begin(IMRAN, "decision-audit"))
@@ -647,7 +649,7 @@ class ScrutinyAuditTest {
       assertThat(references(work))
           .allMatch(reference -> casework.cases().view(chair, reference).isPresent());
       assertThat(casework.partnerships().caller(chair).orElseThrow().scrutineer()).isFalse();
-      assertThat(casework.comparisons().compare(chair, Years.standard(TODAY), "")).isPresent();
+      assertThat(casework.comparisons().compare(chair, Comparison.Choice.of(""))).isPresent();
     }
     assertThat(audits.workspace(user("dudley", "marie-lennox"))).isEmpty();
     assertThat(

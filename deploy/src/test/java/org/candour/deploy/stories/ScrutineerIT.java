@@ -38,12 +38,12 @@ class ScrutineerIT extends AbstractUserStory {
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
     imran.goesTo("Compare");
-    imran.follows("Compare stages and concerns");
-    imran.reads("Number of reviews with each concern");
+
+    imran.reads("The commonest concern is");
     job("");
     imran.readsNothingOf("Dudley");
     imran.follows("MK Together");
-    imran.reads("All reviews");
+    imran.reads("Referrals received");
   }
 
   private static void seesWhatWasDecided(StoryUser imran, String aCase) {

@@ -1,6 +1,8 @@
 package org.candour.engine.scrutiny;
 
 import java.time.LocalDate;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,13 +14,9 @@ import java.util.Set;
  * @param received the date its referral was received
  * @param days the calendar days from the referral to each stage reached
  * @param decided the outcomes of its decisions, in the shared vocabulary
- * @param limits compliance with its binding time limits, ignoring targets
- * @param inquorate decisions of inquorate meetings, recorded without effect
- * @param dissents decisions with a vote against, and disagreements raised
- * @param overridden entries that overrode a rule with a reason
- * @param extensions deadline extensions
- * @param unanswered decisions sent back by an endorser and not yet retaken, plus the case's
- *     unanswered scrutineer's challenges
+ * @param limitsInTime how many binding time limits it met, ignoring targets
+ * @param concerns the days on which each concern arose. An open deadline is listed under the day
+ *     from which it will be overdue, so that stored figures need only {@link #asAt}
  */
 public record ReviewFigures(
     String reference,
@@ -27,15 +25,31 @@ public record ReviewFigures(
     LocalDate received,
     Map<Stage, Long> days,
     Set<String> decided,
-    Limits limits,
-    int inquorate,
-    int dissents,
-    int overridden,
-    int extensions,
-    int unanswered) {
+    int limitsInTime,
+    Map<Concern, List<LocalDate>> concerns) {
+
   public ReviewFigures {
     days = Map.copyOf(days);
     decided = Set.copyOf(decided);
+    concerns = Map.copyOf(concerns);
+  }
+
+  public List<LocalDate> daysOf(Concern concern) {
+    return concerns.getOrDefault(concern, List.of());
+  }
+
+  public int count(Concern concern) {
+    return daysOf(concern).size();
+  }
+
+  /** Leaves out the concerns that arose after a day. */
+  public ReviewFigures asAt(LocalDate day) {
+    Map<Concern, List<LocalDate>> arisen = new EnumMap<>(Concern.class);
+    concerns.forEach(
+        (concern, all) ->
+            arisen.put(concern, all.stream().filter(each -> !each.isAfter(day)).toList()));
+    return new ReviewFigures(
+        reference, review, concept, received, days, decided, limitsInTime, arisen);
   }
 
   /** The stages common to all review types, defined by the kind of step that reaches them. */
@@ -50,12 +64,14 @@ public record ReviewFigures(
     ENDED
   }
 
-  /**
-   * A review's compliance with its time limits.
-   *
-   * @param inTime the number met on time
-   * @param late the number met late or missed
-   * @param overdue the number still open and overdue
-   */
-  public record Limits(int inTime, int late, int overdue) {}
+  /** A warning sign that a scrutineer looks for. The constants' names are API codes. */
+  public enum Concern {
+    LATE,
+    OVERDUE,
+    INQUORATE,
+    DISSENT,
+    OVERRIDDEN,
+    EXTENDED,
+    UNANSWERED
+  }
 }

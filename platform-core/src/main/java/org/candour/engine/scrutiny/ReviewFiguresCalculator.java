@@ -1,7 +1,9 @@
 package org.candour.engine.scrutiny;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +28,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.InvitedReconsideration;
@@ -36,7 +39,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.cases.ScrutinyValidator;
-import org.candour.engine.scrutiny.ReviewFigures.Limits;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -46,7 +49,13 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
 
   /** Returns the figures of each review; none for a case opened by mistake. */
   public List<ReviewFigures> all() {
-    Assessment assessment = new CaseAssessor(caseFile, now, now).assess();
+    return of(new CaseAssessor(caseFile, now, now).assess()).stream()
+        .map(review -> review.asAt(LondonTime.dayOf(now)))
+        .toList();
+  }
+
+  /** Returns the figures to store, which include the deadlines that are not yet overdue. */
+  public List<ReviewFigures> of(Assessment assessment) {
     if (assessment.mistake().isPresent()) {
       return List.of();
     }
@@ -75,17 +84,29 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         review.opened().day(),
         daysToStages(review),
         decidedConcepts(review),
-        limits(review),
-        count(entries, k -> isInquorate(k.entry(), review, facts)),
-        count(entries, k -> showsDissent(k)),
-        count(entries, k -> isFlagged(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
-        count(entries, k -> k.isActive() && k.event() instanceof Extended),
-        challenges
-            + count(
-                review.steps(),
-                s ->
-                    s.state() == StepStatus.State.RETURNED
-                        || InvitedReconsideration.isChallenge(s)));
+        count(review.due(), d -> !d.target() && d.state() == StepDeadline.State.MET),
+        Map.of(
+            Concern.LATE,
+            passedOn(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
+            Concern.OVERDUE,
+            passedOn(review, Set.of(StepDeadline.State.OPEN, StepDeadline.State.OVERDUE)),
+            Concern.INQUORATE,
+            days(entries, k -> isInquorate(k.entry(), review, facts)),
+            Concern.DISSENT,
+            days(entries, k -> showsDissent(k)),
+            Concern.OVERRIDDEN,
+            days(entries, k -> isFlagged(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
+            Concern.EXTENDED,
+            days(entries, k -> k.isActive() && k.event() instanceof Extended),
+            Concern.UNANSWERED,
+            Collections.nCopies(
+                challenges
+                    + count(
+                        review.steps(),
+                        s ->
+                            s.state() == StepStatus.State.RETURNED
+                                || InvitedReconsideration.isChallenge(s)),
+                review.opened().day())));
   }
 
   private static <T> int count(List<T> all, Predicate<T> condition) {
@@ -129,15 +150,23 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     return concepts;
   }
 
-  private static Limits limits(ReviewStatus review) {
-    List<StepDeadline> binding = review.due().stream().filter(d -> !d.target()).toList();
-    return new Limits(
-        count(binding, d -> d.state() == StepDeadline.State.MET),
-        count(
-            binding,
-            d ->
-                d.state() == StepDeadline.State.MET_LATE || d.state() == StepDeadline.State.MISSED),
-        count(binding, d -> d.state() == StepDeadline.State.OVERDUE));
+  private static List<LocalDate> days(List<KnownEntry> entries, Predicate<KnownEntry> wanted) {
+    return entries.stream().filter(wanted).map(entry -> entry.happened().day()).toList();
+  }
+
+  /**
+   * Returns the first day on which each binding deadline in these states is known to have passed.
+   */
+  private static List<LocalDate> passedOn(ReviewStatus review, Set<StepDeadline.State> states) {
+    return review.due().stream()
+        .filter(due -> !due.target() && states.contains(due.state()))
+        .flatMap(
+            due ->
+                (due.state() == StepDeadline.State.OPEN
+                        ? due.day().map(last -> last.plusDays(1))
+                        : due.dueBefore().map(LondonTime::dayOf))
+                    .stream())
+        .toList();
   }
 
   /** Returns whether the entry is a decision that breached its body's quorum rule. */

@@ -25,6 +25,8 @@ import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.validation.KnownEntry;
 
 /** Summarises the reviews of a case, or the one review of a matter. */
@@ -33,12 +35,14 @@ public final class CaseSummariser {
   private final Assessment assessment;
   private final List<KnownEntry> entries;
   private final PlanSummariser plan;
+  private final List<ReviewFigures> conduct;
 
   public CaseSummariser(CaseFile caseFile, Assessment assessment) {
     this.caseFile = caseFile;
     this.assessment = assessment;
     this.entries = caseFile.journal().asOf(assessment.knownAt()).active().toList();
     this.plan = new PlanSummariser(entries);
+    this.conduct = new ReviewFiguresCalculator(caseFile, assessment.knownAt()).of(assessment);
   }
 
   /** A case that was opened by mistake has no reviews. */
@@ -83,7 +87,8 @@ public final class CaseSummariser {
             .filter(action -> action.review().equals(review.review()))
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
             .toList(),
-        CaseSubject.of(assessment.facts()).others().size());
+        CaseSubject.of(assessment.facts()).others().size(),
+        conduct.stream().filter(each -> each.review().equals(review.review())).findFirst());
   }
 
   private static ReviewSummary.Decision decision(ReviewOutcome outcome) {

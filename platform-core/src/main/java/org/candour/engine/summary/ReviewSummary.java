@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
  * One review or matter, live or imported. All its text comes from the framework, except the
@@ -21,6 +22,7 @@ import org.candour.engine.progress.FirstLimit;
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed
  * @param furtherSubjects how many people its case is about, besides the first
+ * @param conduct its stages and concerns; empty if it is imported
  */
 public record ReviewSummary(
     String subject,
@@ -39,7 +41,8 @@ public record ReviewSummary(
     Optional<Position> position,
     List<RecommendationSummary> recommendations,
     List<ActionSummary> actions,
-    int furtherSubjects) {
+    int furtherSubjects,
+    Optional<ReviewFigures> conduct) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
@@ -80,7 +83,8 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        0);
+        0,
+        Optional.empty());
   }
 
   /** Where a summary comes from. */
@@ -172,7 +176,8 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        furtherSubjects);
+        furtherSubjects,
+        conduct);
   }
 
   public ReviewSummary withActions(List<ActionSummary> others) {
@@ -193,7 +198,8 @@ public record ReviewSummary(
         position,
         recommendations,
         others,
-        furtherSubjects);
+        furtherSubjects,
+        conduct);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -225,6 +231,7 @@ public record ReviewSummary(
             position.filter(now -> reached.test(now.since())),
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
-            furtherSubjects));
+            furtherSubjects,
+            conduct.map(figures -> figures.asAt(day))));
   }
 }

@@ -124,9 +124,21 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
   }
 
   @Override
-  public List<PastReview> receivedBetween(
-      PartnershipId partnership, LocalDate first, LocalDate last) {
-    return select(partnership, " and received_on between ? and ?", List.of(first, last), false);
+  public List<PastReview> activeSince(PartnershipId partnership, LocalDate day) {
+    String tenant = partnership.value();
+    List<Object> ids =
+        sql.query(
+            "select id from past_review where partnership = ? and (state <> 'FINISHED'"
+                + " or received_on >= ? or decided_on >= ? or reported_on >= ? or signed_off_on >= ?"
+                + " or published_on >= ? or ended_on >= ?)"
+                + " union select review_id from past_item where partnership = ?"
+                + " and (status in ('NOT_STARTED', 'IN_PROGRESS') or tracked_as <> ''"
+                + " or due_on >= ? or done_on >= ? or checked_on >= ?)",
+            row -> row.getString(1),
+            List.of(tenant, day, day, day, day, day, day, tenant, day, day, day));
+    return ids.isEmpty()
+        ? List.of()
+        : select(partnership, " and id in (" + Sql.placeholders(ids) + ")", ids, false);
   }
 
   /** Selects the reviews that meet a condition on {@code past_review}, with their items. */

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,7 @@ import org.candour.engine.summary.CaseSummary;
 /** The SQL implementation of {@link SummaryRepository}. */
 public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
   /** Raise this when a summary's components or meaning change, so that stored ones are rebuilt. */
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
 
   private static final String VALID =
       "s.partnership = c.partnership and s.subject = c.id and s.case_tag = c.tag"
@@ -60,24 +59,13 @@ public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
 
   @Override
   public Map<String, CaseSummary> current(PartnershipId partnership) {
-    return select("", List.of(partnership.value()));
-  }
-
-  @Override
-  public Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day) {
-    // The column is in UTC, in which a London day can begin on the day before.
-    return select(" and c.updated_at >= ?", List.of(partnership.value(), day.minusDays(1)));
-  }
-
-  private Map<String, CaseSummary> select(String condition, List<Object> values) {
     return sql
         .query(
             "select s.subject, s.content from case_summary s join review_case c on "
                 + VALID
-                + " where s.partnership = ?"
-                + condition,
+                + " where s.partnership = ?",
             row -> Map.entry(row.getString(1), parse(row.getBytes(2))),
-            values)
+            List.of(partnership.value()))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }

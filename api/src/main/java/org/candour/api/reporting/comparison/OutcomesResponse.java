@@ -2,15 +2,22 @@ package org.candour.api.reporting.comparison;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Function;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.Elapsed;
 import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ReviewSummary;
 
-/** The comparison of outcomes and timeliness. A number that is withheld is absent. */
+/**
+ * What became of the referrals of some calendar years. A number that a blind audit hides is absent.
+ */
 public record OutcomesResponse(
     String type,
     List<String> types,
@@ -20,18 +27,21 @@ public record OutcomesResponse(
     List<Figures> partnerships)
     implements JsonResponse {
 
-  static OutcomesResponse of(Comparison comparison) {
+  static OutcomesResponse of(
+      String type, List<String> types, ReportPeriod period, List<PartnershipFigures> all) {
     return new OutcomesResponse(
-        comparison.concept(),
-        comparison.concepts(),
-        comparison.years().first(),
-        comparison.years().last(),
-        comparison.notes(),
-        comparison.partnerships().stream().map(Figures::of).toList());
+        type,
+        types,
+        period.first().getYear(),
+        period.last().getYear(),
+        all.stream().anyMatch(PartnershipFigures::blind)
+            ? List.of(Measure.HIDDEN_WHILE_BLIND)
+            : List.of(),
+        all.stream().map(each -> Figures.of(type, each.ofType(type))).toList());
   }
 
-  private static Optional<Long> shown(OptionalLong number) {
-    return number.stream().boxed().findFirst();
+  private static Optional<Long> shown(long number) {
+    return Optional.of(number);
   }
 
   /** One partnership's figures. */
@@ -46,50 +56,73 @@ public record OutcomesResponse(
       List<Share> outcomes,
       Timeliness decisions,
       Optional<PartnershipFigures.Limit> limit,
-      Elapsed toDecision,
-      Elapsed toSignOff,
-      Elapsed toPublication,
+      TimeTaken toDecision,
+      TimeTaken toSignOff,
+      TimeTaken toPublication,
       Timeliness actions,
       List<Review> reviews) {
 
-    static Figures of(PartnershipFigures figures) {
+    static Figures of(String type, PartnershipFigures figures) {
+      List<ReviewSummary> reviews = figures.figures().reviews();
+      ReviewSummaries access = figures.summaries();
+      int decided = figures.count(Measure.DECISIONS);
+      Map<String, Long> outcomes = figures.outcomes();
+      PartnershipFigures timed =
+          figures.only(
+              review ->
+                  review.decision().isPresent()
+                      && review.limit().flatMap(FirstLimit::met).isPresent());
       return new Figures(
           figures.partnership(),
           figures.name(),
-          figures.exact(),
-          figures.leavesOut(),
-          shown(figures.decided().value()),
-          shown(figures.undecided().value()),
-          shown(figures.imported().value()),
-          figures.outcomes().entrySet().stream()
-              .map(outcome -> new Share(outcome.getKey(), shown(outcome.getValue().value())))
+          reviews.stream().allMatch(access::canSee),
+          false,
+          shown(decided),
+          shown(figures.count(Measure.REFERRALS) - decided),
+          shown(figures.only(ReviewSummary::imported).count(Measure.DECISIONS)),
+          figures.categories(type).stream()
+              .map(
+                  category ->
+                      new Share(
+                          category,
+                          figures.blind()
+                              ? Optional.empty()
+                              : shown(outcomes.getOrDefault(category, 0L))))
               .toList(),
-          Timeliness.of(figures.decisions()),
+          Timeliness.of(timed.count(Measure.ON_TIME), timed.count(Measure.LATE), decided),
           figures.limit(),
-          Elapsed.of(figures.toDecision()),
-          Elapsed.of(figures.toSignOff()),
-          Elapsed.of(figures.toPublication()),
-          Timeliness.of(figures.actions()),
-          figures.openable().stream().map(Review::of).toList());
+          TimeTaken.of(figures.toDecision()),
+          TimeTaken.afterDecision(figures, ReviewSummary::signedOff),
+          TimeTaken.afterDecision(figures, ReviewSummary::published),
+          Timeliness.of(
+              figures.count(Measure.ACTIONS_ON_TIME),
+              figures.count(Measure.ACTIONS_LATE) + figures.count(Measure.ACTIONS_OVERDUE),
+              reviews.stream().mapToInt(review -> review.actions().size()).sum()),
+          reviews.stream().filter(access::canSee).map(access::forDisplay).map(Review::of).toList());
     }
   }
 
   public record Share(String outcome, Optional<Long> decisions) {}
 
   public record Timeliness(Optional<Long> onTime, Optional<Long> late, Optional<Long> unmeasured) {
-
-    static Timeliness of(PartnershipFigures.Timeliness counts) {
-      return new Timeliness(
-          shown(counts.onTime().value()),
-          shown(counts.late().value()),
-          shown(counts.unmeasured().value()));
+    static Timeliness of(int onTime, int late, int total) {
+      return new Timeliness(shown(onTime), shown(late), shown(total - onTime - late));
     }
   }
 
-  public record Elapsed(Optional<Long> reached, Optional<Long> medianDays) {
+  public record TimeTaken(Optional<Long> reached, Optional<Long> medianDays) {
+    static TimeTaken of(Elapsed elapsed) {
+      return new TimeTaken(shown(elapsed.reached()), elapsed.median());
+    }
 
-    static Elapsed of(PartnershipFigures.Elapsed elapsed) {
-      return new Elapsed(shown(elapsed.reached().value()), shown(elapsed.median()));
+    static TimeTaken afterDecision(
+        PartnershipFigures figures, Function<ReviewSummary, Optional<LocalDate>> point) {
+      return figures.blind()
+          ? new TimeTaken(Optional.empty(), Optional.empty())
+          : of(
+              Elapsed.of(
+                  CountedRow.dated(
+                      figures.figures().reviews(), figures.figures().period(), point)));
     }
   }
 
@@ -109,7 +142,7 @@ public record OutcomesResponse(
           review.received(),
           review.decision().map(ReviewSummary.Decision::label),
           review.limit().flatMap(FirstLimit::met).map(FirstLimit.Met::used),
-          PartnershipFigures.onTime(review));
+          review.limit().flatMap(FirstLimit::onTime));
     }
   }
 }

@@ -3,36 +3,38 @@ package org.candour.api.reporting.comparison;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.reporting.comparison.ReviewComparison;
-import org.candour.application.reporting.comparison.ScrutinyConcern;
-import org.candour.application.reporting.comparison.SuppressibleFigure;
+import org.candour.api.common.json.WireCodes;
+import org.candour.application.reporting.comparison.Elapsed;
+import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 
 /**
- * Statistics compared across partnerships by common review type and stage, with small numbers
- * suppressed.
+ * The stages and concerns of the live referrals received between two dates, by partnership and
+ * type.
  */
 public record PartnershipComparisonResponse(LocalDate from, LocalDate to, List<Row> rows)
     implements JsonResponse {
 
   static PartnershipComparisonResponse of(
-      LocalDate from, LocalDate to, List<ReviewComparison> all) {
-    return new PartnershipComparisonResponse(from, to, all.stream().map(Row::of).toList());
+      LocalDate from, LocalDate to, List<PartnershipFigures> all) {
+    return new PartnershipComparisonResponse(
+        from,
+        to,
+        all.stream()
+            .flatMap(each -> each.byType().entrySet().stream())
+            .map(type -> Row.of(type.getKey(), type.getValue()))
+            .toList());
   }
 
-  /**
-   * A number, or the threshold if it is suppressed because it, or its remainder of the total, is
-   * too small.
-   */
+  /** A number. None is withheld, so {@code fewerThan} is always absent. */
   public record Shown(Optional<Long> value, Optional<Integer> fewerThan) {
-    static Shown of(SuppressibleFigure figure) {
-      return figure.value().isPresent()
-          ? new Shown(Optional.of(figure.value().getAsLong()), Optional.empty())
-          : new Shown(Optional.empty(), Optional.of(SuppressibleFigure.FEW));
+    static Shown of(long value) {
+      return new Shown(Optional.of(value), Optional.empty());
     }
   }
 
@@ -47,30 +49,30 @@ public record PartnershipComparisonResponse(LocalDate from, LocalDate to, List<R
       Shown reviews,
       Map<String, Days> stages,
       Map<String, Shown> concerns) {
-    static Row of(ReviewComparison row) {
+    static Row of(String concept, PartnershipFigures figures) {
       Map<String, Days> stages = new LinkedHashMap<>();
       for (Stage stage : Stage.values()) {
-        Optional.ofNullable(row.stages().get(stage))
-            .ifPresent(
-                d ->
-                    stages.put(
-                        code(stage),
-                        new Days(
-                            Shown.of(d.reached()),
-                            Shown.of(d.median()),
-                            Shown.of(d.fourInFive()))));
+        Elapsed days = figures.toStage(stage);
+        if (days.reached() > 0) {
+          stages.put(
+              WireCodes.of(stage),
+              new Days(
+                  Shown.of(days.reached()),
+                  Shown.of(days.median().orElseThrow()),
+                  Shown.of(days.fourInFive().orElseThrow())));
+        }
       }
       Map<String, Shown> concerns = new LinkedHashMap<>();
-      for (ScrutinyConcern concern : ScrutinyConcern.values()) {
-        Optional.ofNullable(row.concerns().get(concern))
-            .ifPresent(figure -> concerns.put(concern.code(), Shown.of(figure)));
+      for (Concern concern : Concern.values()) {
+        concerns.put(WireCodes.of(concern), Shown.of(figures.count(Measure.of(concern))));
       }
       return new Row(
-          row.partnership(), row.name(), row.concept(), Shown.of(row.reviews()), stages, concerns);
+          figures.partnership(),
+          figures.name(),
+          concept,
+          Shown.of(figures.count(Measure.REFERRALS)),
+          stages,
+          concerns);
     }
-  }
-
-  static String code(Stage stage) {
-    return stage.name().toLowerCase(Locale.ROOT);
   }
 }

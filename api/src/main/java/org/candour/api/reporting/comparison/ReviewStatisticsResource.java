@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.InclusiveDateRange;
-import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReviewStatisticsResource extends AbstractResource {
-  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject ComparisonService comparisonService;
   @Inject InstantSource clock;
 
   /** Available to users who scrutinise or administer the partnership. */
@@ -33,6 +33,8 @@ public class ReviewStatisticsResource extends AbstractResource {
     return ReviewStatisticsResponse.of(
         period.from(),
         period.to(),
-        scrutiny.reviews(caller().user(), period).orElseThrow(ProblemException::notFound));
+        comparisonService
+            .liveReferrals(caller().user(), period)
+            .orElseThrow(ProblemException::notFound));
   }
 }

@@ -7,16 +7,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.reporting.comparison.ScrutinyConcern;
+import org.candour.api.common.json.WireCodes;
+import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 
 /** The individual reviews behind a partnership's statistics. */
 public record ReviewStatisticsResponse(LocalDate from, LocalDate to, List<Review> reviews)
     implements JsonResponse {
 
-  static ReviewStatisticsResponse of(LocalDate from, LocalDate to, List<ReviewFigures> all) {
-    return new ReviewStatisticsResponse(from, to, all.stream().map(Review::of).toList());
+  static ReviewStatisticsResponse of(LocalDate from, LocalDate to, PartnershipFigures all) {
+    return new ReviewStatisticsResponse(
+        from,
+        to,
+        all.figures().reviews().stream()
+            .filter(all::canList)
+            .map(review -> Review.of(all.conceptOf(review), review.conduct().orElseThrow()))
+            .toList());
   }
 
   /**
@@ -34,24 +42,24 @@ public record ReviewStatisticsResponse(LocalDate from, LocalDate to, List<Review
       List<String> decided,
       int limitsInTime,
       Map<String, Integer> concerns) {
-    static Review of(ReviewFigures reviewFigures) {
+    static Review of(String concept, ReviewFigures reviewFigures) {
       Map<String, Long> days = new LinkedHashMap<>();
       for (Stage stage : Stage.values()) {
         Optional.ofNullable(reviewFigures.days().get(stage))
-            .ifPresent(n -> days.put(PartnershipComparisonResponse.code(stage), n));
+            .ifPresent(n -> days.put(WireCodes.of(stage), n));
       }
       Map<String, Integer> concerns = new LinkedHashMap<>();
-      Arrays.stream(ScrutinyConcern.values())
-          .filter(c -> c.in(reviewFigures) > 0)
-          .forEach(c -> concerns.put(c.code(), c.in(reviewFigures)));
+      Arrays.stream(Concern.values())
+          .filter(c -> reviewFigures.count(c) > 0)
+          .forEach(c -> concerns.put(WireCodes.of(c), reviewFigures.count(c)));
       return new Review(
           reviewFigures.reference(),
           reviewFigures.review(),
-          reviewFigures.concept(),
+          concept,
           reviewFigures.received(),
           days,
           reviewFigures.decided().stream().sorted().toList(),
-          reviewFigures.limits().inTime(),
+          reviewFigures.limitsInTime(),
           concerns);
     }
   }

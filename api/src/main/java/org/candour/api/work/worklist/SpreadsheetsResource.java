@@ -17,12 +17,15 @@ import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.reporting.comparison.ReportingPeriodParser;
+import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
-import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.application.reporting.comparison.ComparisonService;
+import org.candour.application.reporting.comparison.ReviewStatisticsWorkbook;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.application.work.worklist.ListService;
+import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public class SpreadsheetsResource extends AbstractResource {
   @Inject ListService listService;
   @Inject ActionService actionService;
-  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject ComparisonService comparisonService;
   @Inject InstantSource clock;
 
   /** Exports cases, newest first; {@code text} filters by reference prefix. */
@@ -86,9 +89,14 @@ public class SpreadsheetsResource extends AbstractResource {
   @RateLimited(RateLimit.COMPARISON)
   public Response figures(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-    return scrutiny
-        .spreadsheet(
-            tenantUser(), ReportingPeriodParser.of(from, to, clock.instant()), Optional.empty())
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    return comparisonService
+        .liveReferrals(tenantUser(), period)
+        .map(
+            figures ->
+                new SpreadsheetDownload(
+                    "figures-" + period.from() + "-to-" + period.to(),
+                    new ReviewStatisticsWorkbook(figures)))
         .map(DownloadResponses::workbook)
         .orElseThrow(ProblemException::notFound);
   }

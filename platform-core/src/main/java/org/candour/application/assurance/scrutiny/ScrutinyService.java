@@ -1,10 +1,8 @@
 package org.candour.application.assurance.scrutiny;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.SamplingCommand;
@@ -13,44 +11,14 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.people.PartnershipJournal;
-import org.candour.engine.Engine;
-import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
- * Provides the cases of a period and audit samples to a partnership's scrutineer and business unit.
- * Other callers get empty results. Every read is recorded in the access log.
+ * Provides audit samples to a partnership's scrutineer and business unit. Other callers get empty
+ * results. Every read is recorded in the access log.
  */
 public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
-
-  /** The cases received in a period. */
-  public Optional<ScrutinisedCases> cases(TenantUser user, InclusiveDateRange period) {
-    return queries.find(
-        user,
-        ReadKind.COMPARISON,
-        request ->
-            request.caller().scrutineer() || request.caller().inBusinessUnit()
-                ? Optional.of(cases(request, period))
-                : Optional.empty());
-  }
-
-  private ScrutinisedCases cases(RequestContext request, InclusiveDateRange period) {
-    List<CaseRow> rows =
-        request.tx().cases().received(request.partnership(), period.start(), period.end());
-    Instant now = queries.now();
-    List<List<ReviewFigures>> cases =
-        request.data().cases().inBatches(rows).stream()
-            .filter(
-                storedCase ->
-                    !Engine.access(storedCase.caseFile()).excluded().containsKey(request.person()))
-            .map(storedCase -> Engine.figures(storedCase.caseFile(), now))
-            .toList();
-    request.accessLog().logComparison(request.caller());
-    return new ScrutinisedCases(request.caller(), cases);
-  }
 
   /** Lists the samples drawn, newest first. */
   public Optional<List<SampleView.Row>> samples(TenantUser user) {

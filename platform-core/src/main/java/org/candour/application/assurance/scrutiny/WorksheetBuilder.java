@@ -44,6 +44,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.scrutiny.AuditedDecision;
+import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -319,13 +320,16 @@ final class WorksheetBuilder {
       lines.add(new Section.Line("", "This was not decided at a recorded meeting."));
     }
     Engine.figures(sampled.loaded().caseFile(), request.now()).stream()
-        .filter(figures -> figures.review().equals(review.review()) && figures.inquorate() > 0)
+        .filter(
+            figures ->
+                figures.review().equals(review.review())
+                    && figures.count(ReviewFigures.Concern.INQUORATE) > 0)
         .forEach(
             figures ->
                 lines.add(
                     new Section.Line(
                         "Decisions set aside as inquorate",
-                        Integer.toString(figures.inquorate()))));
+                        Integer.toString(figures.count(ReviewFigures.Concern.INQUORATE)))));
     return lines;
   }
 

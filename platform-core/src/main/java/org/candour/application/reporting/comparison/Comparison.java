@@ -3,19 +3,25 @@ package org.candour.application.reporting.comparison;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
-import org.candour.application.reporting.smallnumbers.Count;
-import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import java.util.stream.Stream;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.document.chart.Chart;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.ReportStyle;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /**
- * The figures of several partnerships for one type of review.
+ * The figures of several partnerships for one period.
  *
- * @param concept the type, in the vocabulary that partnerships share
+ * @param concept the type of review, in the vocabulary that partnerships share, or {@link
+ *     #ALL_TYPES}
  * @param concepts the types that could be compared
  */
 public record Comparison(
@@ -25,64 +31,119 @@ public record Comparison(
     LocalDate day,
     List<PartnershipFigures> partnerships) {
 
-  /** Returns the charts of outcomes, time to decide, time to publish and actions, in that order. */
-  public List<Chart> charts() {
-    return charts(this);
-  }
+  public static final String ALL_TYPES = "all";
 
-  /** Returns the charts, with headlines about the same partnerships as those on screen. */
-  List<Chart> charts(Comparison onScreen) {
-    ComparisonCharts charts = new ComparisonCharts(this, onScreen.partnerships());
-    return List.of(charts.outcomes(), charts.decisions(), charts.reports(), charts.actions());
-  }
-
-  /** Says what the totals leave out or withhold. */
-  public List<String> notes() {
-    List<String> notes = new ArrayList<>();
-    addNote(
-        notes,
-        PartnershipFigures::leavesOut,
-        "Cases closed to the scrutineer by a conflict of interest or a blind audit are not counted in ");
-    addNote(
-        notes,
-        figures -> !figures.undecided().equals(Count.exact(0)) && figures.exact(),
-        "The table of outcomes shows how many reviews are awaiting a decision in ");
-    if (partnerships.stream().anyMatch(figures -> !figures.exact())) {
-      notes.add(SmallNumbers.NOTE);
-      addNote(
-          notes,
-          figures -> !figures.exact() && !years.equals(Years.standard(day)),
-          "You cannot open every review, and comparing periods could reveal one. Choose "
-              + Years.standard(day).label()
-              + " to see figures for ");
+  /**
+   * What the reader asked for, as typed: see {@link Years#parse}. An empty type is the one for
+   * which most policies classify outcomes.
+   */
+  public record Choice(String year, String years, String type) {
+    /** Chooses the latest three years. */
+    public static Choice of(String type) {
+      return new Choice("", "", type);
     }
-    return notes;
   }
 
-  private void addNote(List<String> notes, Predicate<PartnershipFigures> applies, String start) {
+  public static String typeLabel(String concept) {
+    return concept.equals(ALL_TYPES) ? "All types of review" : Sentence.capitalise(concept);
+  }
+
+  /**
+   * Returns the charts of outcomes, time to decide, full reviews, actions and concerns, in that
+   * order.
+   */
+  public List<Chart> charts() {
+    ComparisonCharts charts = new ComparisonCharts(this);
+    return List.of(
+        charts.outcomes(),
+        charts.decisions(),
+        charts.reports(),
+        charts.actions(),
+        charts.concerns());
+  }
+
+  /** Says why a partnership's figures are missing, or are not those of its own reports. */
+  public List<String> notes() {
+    return Stream.of(
+            note(PartnershipFigures::blind, Measure.HIDDEN_WHILE_BLIND + " This applies to "),
+            note(
+                each ->
+                    !concept.equals(ALL_TYPES)
+                        && each.caller().framework().caseTypes().stream()
+                            .noneMatch(type -> type.concept().equals(concept)),
+                "No type of review is classed as “" + concept + "” in the policy of "),
+            note(
+                each ->
+                    !Figures.yearOf(each.caller().framework(), years.last().first())
+                        .equals(years.last()),
+                "The reporting year begins in a different month in "))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<String> note(Predicate<PartnershipFigures> applies, String start) {
     List<String> names =
         partnerships.stream().filter(applies).map(PartnershipFigures::name).toList();
-    if (!names.isEmpty()) {
-      notes.add(start + Sentence.and(names) + ".");
-    }
+    return names.isEmpty() ? Optional.empty() : Optional.of(start + Sentence.and(names) + ".");
   }
 
-  GeneratedPaper toPaper(Comparison onScreen) {
+  int total(Measure measure) {
+    return partnerships.stream().mapToInt(each -> each.count(measure)).sum();
+  }
+
+  public SpreadsheetDownload toSpreadsheet(Measure listed) {
+    return new SpreadsheetDownload(
+        "figures-" + years.period().first() + "-to-" + years.period().last(),
+        new ComparisonWorkbook(this, listed));
+  }
+
+  public GeneratedPaper toPaper() {
+    List<Chart> charts = charts();
     List<Passage> passages = new ArrayList<>();
     passages.add(
-        new Passage.Words(
-            "This paper compares each partnership’s "
-                + concept
-                + " referrals from "
-                + years.label()
-                + ", including imported history, as at "
+        new Passage.Lead(
+            "This paper compares the decisions, timeliness and actions of "
+                + Sentence.and(partnerships.stream().map(PartnershipFigures::name).toList())
+                + "."));
+    passages.add(keyFigures());
+    passages.add(
+        new Passage.Panel(
+            "In brief",
+            "",
+            List.of(
+                new Passage.Points(
+                    charts.stream().map(chart -> chart.headline() + ".").toList()))));
+    passages.add(
+        new Passage.Note(
+            "The figures were taken on "
                 + LondonTime.format(day)
-                + ". Each partnership is measured against its own time limit."));
-    notes().forEach(note -> passages.add(new Passage.Words(note)));
-    for (Chart chart : charts(onScreen)) {
-      passages.add(new Passage.Heading(chart.topic()));
-      passages.addAll(chart.toPassages());
+                + " and include imported history. Numbers are small, so interpret differences with care."));
+    notes().forEach(note -> passages.add(new Passage.Note(note)));
+    for (Chart chart : charts) {
+      if (!chart.rows().isEmpty()) {
+        passages.add(new Passage.Chapter(chart.topic().replace(", " + years.label(), ""), true));
+        passages.addAll(chart.toPassages());
+      }
     }
-    return new GeneratedPaper("Comparison of partnerships, " + years.label(), "OFFICIAL", passages);
+    String title = "Comparison of partnerships";
+    String dated = title + ", " + years.label();
+    return new GeneratedPaper(title, "OFFICIAL", passages, dated, Optional.empty(), List.of())
+        .styled(
+            new ReportStyle(typeLabel(concept) + ", " + years.label(), dated, Optional.empty()));
+  }
+
+  private Passage keyFigures() {
+    return new Passage.KeyFigures(
+        List.of(
+            keyFigure(Measure.REFERRALS, "referral", "received"),
+                keyFigure(Measure.DECISIONS, "decision", "made"),
+            keyFigure(Measure.LATE, "time limit", "missed"),
+                keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue")));
+  }
+
+  private Passage.KeyFigures.Figure keyFigure(Measure measure, String noun, String state) {
+    int total = total(measure);
+    return new Passage.KeyFigures.Figure(
+        Integer.toString(total), Plural.choose(total, noun, noun + "s") + " " + state);
   }
 }

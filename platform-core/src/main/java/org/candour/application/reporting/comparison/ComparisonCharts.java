@@ -1,15 +1,16 @@
 package org.candour.application.reporting.comparison;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.reporting.smallnumbers.Count;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.document.chart.BarGrid;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.DotPlot;
@@ -19,257 +20,229 @@ import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 
-/**
- * Draws a comparison. Each headline is a fixed sentence, filled only from figures that are shown.
- *
- * @param onScreen the same partnerships' figures as the reader sees them. They choose whom a
- *     headline is about, so that withholding never moves a finding to another partnership
- */
-record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen) {
+/** Draws a comparison. Each headline is a fixed sentence, filled from the figures. */
+record ComparisonCharts(Comparison comparison) {
 
   private static final List<Tone> TONES =
       List.of(Tone.NAVY, Tone.SKY, Tone.BLUE, Tone.MIST, Tone.GREY, Tone.REST);
-  private static final List<LegendEntry> TIMELINESS =
-      List.of(new LegendEntry("On time", Tone.SKY), new LegendEntry("Late", Tone.RED));
 
   /** A difference is a finding only with this many decisions on each side, and this large a gap. */
   private static final int MIN_DECISIONS = 10;
 
   private static final long MIN_GAP_PERCENT = 25;
 
+  /** A column of a chart's table, with the sentence that explains it, if it needs one. */
+  private record Column(
+      String heading, String definition, Function<PartnershipFigures, String> cell) {
+    static Column of(Measure measure) {
+      return new Column(
+          measure.label(),
+          measure.label() + ": " + Sentence.uncapitalise(measure.definition()),
+          each -> each.text(measure));
+    }
+
+    static Column daysTo(String point, Measure measure) {
+      return new Column(
+          "Median days to " + point,
+          "",
+          each ->
+              each.shows(measure)
+                  ? Elapsed.of(each.rows(measure)).text()
+                  : PartnershipFigures.HIDDEN);
+    }
+  }
+
   private List<PartnershipFigures> all() {
     return comparison.partnerships();
+  }
+
+  private boolean isOfOneType() {
+    return !comparison.concept().equals(Comparison.ALL_TYPES);
   }
 
   private String topic(String name) {
     return name + ", " + comparison.years().label();
   }
 
-  private static long number(Count count) {
-    return count.value().orElse(0);
+  private boolean hasNo(Measure... measures) {
+    return Stream.of(measures).allMatch(measure -> comparison.total(measure) == 0);
   }
 
   private static long percent(long part, long total) {
-    return Math.round(100.0 * part / total);
+    return Math.round(100.0 * part / Math.max(1, total));
   }
 
-  private static String decisions(Count count) {
-    if (count.equals(Count.exact(0))) {
-      return "No reviews decided";
-    }
-    return count.withheld()
-        ? Sentence.capitalise(count.text())
-        : count.text() + Plural.choose(number(count), " decision", " decisions");
-  }
-
-  /** Drops the words that every partnership's name has, to fit beside a bar. */
-  private static String label(PartnershipFigures figures) {
-    return figures.name().replaceFirst("(?<=\\S) (Safeguarding|Partnership)\\b.*", "");
+  private Optional<PartnershipFigures> highest(ToDoubleFunction<PartnershipFigures> score) {
+    return all().stream()
+        .max(Comparator.comparingDouble(score))
+        .filter(each -> score.applyAsDouble(each) > 0);
   }
 
   private Chart chart(
-      String name,
-      String headline,
-      Optional<Plot> plot,
-      List<String> columns,
-      Function<PartnershipFigures, List<String>> cells,
-      String note) {
-    if (all().stream()
-        .allMatch(
-            figures -> figures.hasNoDecisions() && figures.undecided().equals(Count.exact(0)))) {
-      return Chart.empty(topic(name), "No reviews in " + comparison.years().label(), "");
-    }
+      String name, String headline, Optional<Plot> plot, List<Column> columns, String note) {
     return new Chart(
         topic(name),
         headline,
         plot,
-        Stream.concat(Stream.of("Partnership"), columns.stream()).toList(),
+        Stream.concat(Stream.of("Partnership"), columns.stream().map(Column::heading)).toList(),
         all().stream()
             .map(
-                figures ->
-                    Stream.concat(Stream.of(figures.name()), cells.apply(figures).stream())
+                each ->
+                    Stream.concat(
+                            Stream.of(each.shortName()),
+                            columns.stream().map(column -> column.cell().apply(each)))
                         .toList())
             .toList(),
-        note);
+        Stream.concat(columns.stream().map(Column::definition), Stream.of(note))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(" ")));
   }
 
   Chart outcomes() {
+    String name =
+        isOfOneType() ? Sentence.capitalise(comparison.concept()) + " outcomes" : "Outcomes";
+    if (hasNo(Measure.REFERRALS, Measure.DECISIONS)) {
+      return Chart.empty(topic(name), "There were no referrals or decisions", "");
+    }
     List<String> categories =
         all().stream()
-            .flatMap(figures -> figures.outcomes().entrySet().stream())
-            .filter(outcome -> !outcome.getValue().equals(Count.exact(0)))
-            .map(Map.Entry::getKey)
+            .flatMap(each -> each.outcomes().keySet().stream())
             .distinct()
             .sorted(Comparator.reverseOrder())
             .toList();
-    List<StackedBars.Bar> bars =
-        all().stream().map(figures -> outcomeBar(figures, categories)).toList();
-    List<LegendEntry> legend =
-        IntStream.range(0, categories.size())
-            .mapToObj(
-                series ->
-                    new LegendEntry(
-                        PartnershipFigures.outcomeLabel(categories.get(series)),
-                        TONES.get(series % TONES.size())))
-            .toList();
+    List<Column> columns =
+        new ArrayList<>(List.of(Column.of(Measure.REFERRALS), Column.of(Measure.DECISIONS)));
+    List<LegendEntry> legend = new ArrayList<>();
+    for (String category : categories) {
+      String label = PartnershipFigures.outcomeLabel(category);
+      legend.add(new LegendEntry(label, TONES.get(legend.size() % TONES.size())));
+      columns.add(
+          new Column(
+              label,
+              "",
+              each ->
+                  each.blind()
+                      ? PartnershipFigures.HIDDEN
+                      : Long.toString(chosen(each, category))));
+    }
+    List<PartnershipFigures> shown = all().stream().filter(each -> !each.blind()).toList();
     return chart(
-        Sentence.capitalise(comparison.concept()) + " outcomes",
-        outlier().orElseGet(this::total),
+        name,
+        outlier(shown, categories)
+            .orElseGet(
+                () ->
+                    Plural.count(comparison.total(Measure.DECISIONS), "decision")
+                        + Plural.choose(all().size(), "", " in " + all().size() + " partnerships")),
         categories.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                new StackedBars(legend, bars, StackedBars.Scale.SHARES, "Share of decisions")),
-        Stream.concat(
-                legend.stream().map(LegendEntry::label),
-                Stream.of("Decisions", "Of which imported", "Awaiting a decision"))
-            .toList(),
-        figures ->
-            Stream.concat(
-                    categories.stream().map(category -> outcome(figures, category)),
-                    Stream.of(figures.decided(), figures.imported(), figures.undecided()))
-                .map(Count::text)
-                .toList(),
+                new StackedBars(
+                    legend,
+                    shown.stream().map(each -> outcomeBar(each, categories)).toList(),
+                    StackedBars.Scale.SHARES,
+                    "Share of decisions")),
+        columns,
         "Numbers are small, so interpret with care.");
   }
 
+  private static long chosen(PartnershipFigures figures, String category) {
+    return figures.outcomes().getOrDefault(category, 0L);
+  }
+
   private static StackedBars.Bar outcomeBar(PartnershipFigures figures, List<String> categories) {
-    Count decided = figures.decided();
-    List<StackedBars.Part> parts =
-        IntStream.range(0, categories.size())
-            .mapToObj(series -> share(series, outcome(figures, categories.get(series)), decided))
-            .toList();
-    return new StackedBars.Bar(label(figures), decisions(decided), parts)
-        .outOf((double) number(decided));
-  }
-
-  private static Count outcome(PartnershipFigures figures, String category) {
-    return figures.outcomes().getOrDefault(category, Count.exact(0));
-  }
-
-  private static StackedBars.Part share(int series, Count part, Count total) {
-    return part.withheld() || number(total) == 0
-        ? part.toPart(series)
-        : new StackedBars.Part(
-            series, (double) number(part), percent(number(part), number(total)) + "%");
-  }
-
-  private String total() {
-    if (all().stream().anyMatch(figures -> figures.decided().withheld())) {
-      return "Some numbers of decisions are withheld";
+    int decided = figures.count(Measure.DECISIONS);
+    List<StackedBars.Part> parts = new ArrayList<>();
+    for (String category : categories) {
+      long chosen = chosen(figures, category);
+      parts.add(
+          new StackedBars.Part(parts.size(), (double) chosen, percent(chosen, decided) + "%"));
     }
-    return decisions(
-            Count.exact(all().stream().mapToLong(figures -> number(figures.decided())).sum()))
-        + Plural.choose(all().size(), "", " in " + all().size() + " partnerships");
+    return new StackedBars.Bar(figures.shortName(), Plural.count(decided, "decision"), parts);
   }
 
   /** Describes the outcome that one partnership chooses most in excess of the others. */
-  private Optional<String> outlier() {
-    if (onScreen.stream()
-        .anyMatch(
-            figures ->
-                figures.decided().withheld()
-                    || figures.outcomes().values().stream().anyMatch(Count::withheld))) {
-      return Optional.empty();
-    }
-    List<String> categories =
-        onScreen.stream()
-            .flatMap(figures -> figures.outcomes().keySet().stream())
-            .filter(category -> !category.isEmpty())
-            .distinct()
-            .sorted(Comparator.reverseOrder())
-            .toList();
+  private static Optional<String> outlier(List<PartnershipFigures> shown, List<String> categories) {
     Optional<String> headline = Optional.empty();
     long widest = MIN_GAP_PERCENT - 1;
-    long decided = onScreen.stream().mapToLong(figures -> number(figures.decided())).sum();
+    long decided = shown.stream().mapToLong(each -> each.count(Measure.DECISIONS)).sum();
     for (String category : categories) {
-      long chosen =
-          onScreen.stream().mapToLong(figures -> number(outcome(figures, category))).sum();
-      for (int index = 0; index < onScreen.size(); index++) {
-        PartnershipFigures figures = onScreen.get(index);
-        long own = number(figures.decided());
-        if (own < MIN_DECISIONS || decided - own < MIN_DECISIONS) {
-          continue;
-        }
-        long here = percent(number(outcome(figures, category)), own);
-        long elsewhere = percent(chosen - number(outcome(figures, category)), decided - own);
-        if (here - elsewhere > widest) {
+      long everywhere = shown.stream().mapToLong(each -> chosen(each, category)).sum();
+      for (PartnershipFigures figures : shown) {
+        long own = figures.count(Measure.DECISIONS);
+        long chosen = chosen(figures, category);
+        long here = percent(chosen, own);
+        long elsewhere = percent(everywhere - chosen, decided - own);
+        if (!category.isEmpty()
+            && Math.min(own, decided - own) >= MIN_DECISIONS
+            && here - elsewhere > widest) {
           widest = here - elsewhere;
-          headline = describeOutlier(all().get(index), category, here, elsewhere);
+          headline =
+              Optional.of(
+                  "%s chose %s in %d%% of decisions, against %d%% elsewhere"
+                      .formatted(
+                          figures.shortName(),
+                          Sentence.uncapitalise(PartnershipFigures.outcomeLabel(category)),
+                          here,
+                          elsewhere));
         }
       }
     }
     return headline;
   }
 
-  /** The share elsewhere is left out if it would reveal the sum of withheld numbers. */
-  private Optional<String> describeOutlier(
-      PartnershipFigures outlier, String category, long here, long elsewhere) {
-    Predicate<PartnershipFigures> shown =
-        figures -> !outcome(figures, category).withheld() && !figures.decided().withheld();
-    if (!shown.test(outlier)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        label(outlier)
-            + " chose "
-            + Sentence.uncapitalise(PartnershipFigures.outcomeLabel(category))
-            + " in "
-            + here
-            + "% of decisions"
-            + (all().stream().allMatch(shown) ? ", against " + elsewhere + "% elsewhere" : ""));
-  }
-
-  /**
-   * Returns the figures, as shown here, of the partnership that has the highest score on screen.
-   */
-  private Optional<PartnershipFigures> highest(
-      Predicate<PartnershipFigures> eligible, ToLongFunction<PartnershipFigures> score) {
-    return IntStream.range(0, onScreen.size())
-        .boxed()
-        .filter(index -> eligible.test(onScreen.get(index)))
-        .max(Comparator.comparingLong(index -> score.applyAsLong(onScreen.get(index))))
-        .map(all()::get);
-  }
-
+  /** Types of review have different limits, so only one type is plotted against its limit. */
   Chart decisions() {
-    return chart(
-        "Time to decide",
-        latest(
-            PartnershipFigures::decisions,
-            " missed its own limit in ",
-            " decisions",
-            "No decision missed its limit"),
-        Optional.of(
-            all().stream().allMatch(PartnershipFigures::exact)
-                ? dots()
-                : timeliness(PartnershipFigures::decisions, "Share of measured decisions")),
-        List.of("Own limit", "On time", "Late", "Not measured", "Median calendar days"),
-        figures ->
+    String name = "Time to decide";
+    if (hasNo(Measure.ON_TIME, Measure.LATE)) {
+      return Chart.empty(topic(name), "No time limit was met or missed", "");
+    }
+    List<Column> columns =
+        new ArrayList<>(
             List.of(
-                figures
-                    .limit()
-                    .map(limit -> limit.length() + " " + limit.unit())
-                    .orElse(noLimit(figures)),
-                figures.decisions().onTime().text(),
-                figures.decisions().late().text(),
-                figures.decisions().unmeasured().text(),
-                figures.toDecision().text()),
-        "A decision is measured once every step under its limit is done.");
+                Column.of(Measure.ON_TIME),
+                Column.of(Measure.LATE),
+                new Column(
+                    "Median calendar days to a decision", "", each -> each.toDecision().text())));
+    if (isOfOneType()) {
+      columns.add(
+          new Column(
+              "Own limit",
+              "",
+              each ->
+                  each.limit().map(limit -> limit.length() + " " + limit.unit()).orElse("None")));
+    }
+    return chart(
+        name,
+        highest(each -> (double) each.count(Measure.LATE) / Math.max(1, measured(each)))
+            .map(
+                each ->
+                    each.shortName()
+                        + " missed its own limit in "
+                        + each.count(Measure.LATE)
+                        + " of "
+                        + Plural.count(measured(each), "referral"))
+            .orElse("No referral missed its limit"),
+        Optional.of(
+            isOfOneType()
+                ? dots()
+                : shares(
+                    List.of(Measure.ON_TIME, Measure.LATE),
+                    List.of(Tone.SKY, Tone.RED),
+                    "referral")),
+        columns,
+        isOfOneType() ? "Work that is not yet done has no dot." : "");
   }
 
-  private static String noLimit(PartnershipFigures figures) {
-    if (figures.hasNoDecisions()) {
-      return "No reviews";
-    }
-    return figures.decided().equals(Count.WITHHELD) ? "Withheld" : "Not set";
+  private static int measured(PartnershipFigures figures) {
+    return figures.count(Measure.ON_TIME) + figures.count(Measure.LATE);
   }
 
   private Plot dots() {
     List<String> units =
         all().stream()
-            .flatMap(figures -> figures.limit().stream())
+            .flatMap(each -> each.limit().stream())
             .map(PartnershipFigures.Limit::unit)
             .distinct()
             .toList();
@@ -281,137 +254,142 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
   }
 
   private static DotPlot.Lane lane(PartnershipFigures figures) {
-    List<DotPlot.Dot> dots =
-        figures.openable().stream()
-            .filter(review -> review.decision().isPresent())
-            .flatMap(review -> review.limit().flatMap(ComparisonCharts::dot).stream())
-            .toList();
-    String withoutLimit = figures.hasNoDecisions() ? "No reviews" : "Limit not set";
+    Optional<PartnershipFigures.Limit> own = figures.limit();
     return new DotPlot.Lane(
-        label(figures),
-        figures.decisions().text(),
-        figures.limit().stream().mapToInt(PartnershipFigures.Limit::length).findFirst(),
-        figures.limit().map(limit -> "Limit: " + limit.length()).orElse(withoutLimit),
-        dots);
+        figures.shortName(),
+        measured(figures) == 0
+            ? "None measured"
+            : figures.count(Measure.ON_TIME) + " of " + measured(figures) + " on time",
+        own.stream().mapToInt(PartnershipFigures.Limit::length).findFirst(),
+        own.map(limit -> "Limit: " + limit.length())
+            .orElse(figures.count(Measure.REFERRALS) == 0 ? "No referrals" : "Limit not set"),
+        figures
+            .limits(Measure.ON_TIME, Measure.LATE)
+            .flatMap(
+                limit ->
+                    limit
+                        .met()
+                        .map(met -> new DotPlot.Dot(met.used(), met.day().isAfter(limit.due())))
+                        .stream())
+            .toList());
   }
 
-  private static Optional<DotPlot.Dot> dot(FirstLimit limit) {
-    return limit.met().map(met -> new DotPlot.Dot(met.used(), met.day().isAfter(limit.due())));
-  }
-
-  private Plot timeliness(
-      Function<PartnershipFigures, PartnershipFigures.Timeliness> measure, String axis) {
+  private Plot shares(List<Measure> measures, List<Tone> tones, String noun) {
+    List<StackedBars.Bar> bars = new ArrayList<>();
+    for (PartnershipFigures figures : all()) {
+      List<StackedBars.Part> parts = new ArrayList<>();
+      int total = 0;
+      for (Measure measure : measures) {
+        int count = figures.count(measure);
+        parts.add(new StackedBars.Part(parts.size(), count, Integer.toString(count)));
+        total += count;
+      }
+      bars.add(new StackedBars.Bar(figures.shortName(), Plural.count(total, noun), parts));
+    }
     return new StackedBars(
-        TIMELINESS,
-        all().stream()
-            .map(
-                figures ->
-                    new StackedBars.Bar(
-                        label(figures),
-                        measure.apply(figures).text(),
-                        List.of(
-                            measure.apply(figures).onTime().toPart(0),
-                            measure.apply(figures).late().toPart(1))))
+        IntStream.range(0, measures.size())
+            .mapToObj(series -> new LegendEntry(measures.get(series).label(), tones.get(series)))
             .toList(),
+        bars,
         StackedBars.Scale.SHARES,
-        axis);
-  }
-
-  /** Names the partnership with the largest share that was late. */
-  private String latest(
-      Function<PartnershipFigures, PartnershipFigures.Timeliness> measure,
-      String verb,
-      String noun,
-      String ifNone) {
-    Predicate<PartnershipFigures> shown =
-        figures ->
-            !measure.apply(figures).late().withheld()
-                && !measure.apply(figures).onTime().withheld();
-    ToLongFunction<PartnershipFigures> late = figures -> number(measure.apply(figures).late());
-    ToLongFunction<PartnershipFigures> measured =
-        figures -> late.applyAsLong(figures) + number(measure.apply(figures).onTime());
-    Optional<PartnershipFigures> worst =
-        highest(
-                shown.and(figures -> late.applyAsLong(figures) > 0),
-                figures -> percent(late.applyAsLong(figures), measured.applyAsLong(figures)))
-            .filter(shown);
-    if (worst.isPresent()) {
-      return label(worst.get())
-          + verb
-          + late.applyAsLong(worst.get())
-          + " of "
-          + measured.applyAsLong(worst.get())
-          + noun;
-    }
-    if (all().stream().anyMatch(figures -> measure.apply(figures).late().withheld())) {
-      return "Some numbers of late" + noun + " are withheld";
-    }
-    if (all().stream().mapToLong(late).sum() > 0) {
-      return "Some numbers of" + noun + " on time are withheld";
-    }
-    return all().stream().allMatch(shown) && all().stream().mapToLong(measured).sum() == 0
-        ? "No" + noun + " can be measured yet"
-        : ifNone;
-  }
-
-  private String slowestToPublish() {
-    Predicate<PartnershipFigures> shown = figures -> figures.toPublication().median().isPresent();
-    boolean anyWithheld =
-        all().stream().anyMatch(figures -> figures.toPublication().reached().withheld());
-    return highest(shown, figures -> figures.toPublication().median().getAsLong())
-        .filter(shown)
-        .map(
-            figures ->
-                label(figures)
-                    + " typically publishes "
-                    + figures.toPublication().median().getAsLong()
-                    + " days after the referral"
-                    + (all().stream().filter(shown).count() > 1 ? ", the longest shown" : ""))
-        .orElse(
-            anyWithheld
-                ? "Some times to publication are withheld"
-                : "No time to publication can be shown");
+        "Share of " + noun + "s");
   }
 
   Chart reports() {
+    String name = "Full reviews";
+    List<Measure> measures =
+        List.of(Measure.REVIEWS_UNDER_WAY, Measure.REVIEWS_CONCLUDED, Measure.REVIEWS_PUBLISHED);
+    boolean blind = all().stream().anyMatch(PartnershipFigures::blind);
+    String hidden = "Some full reviews may be hidden by your blind audit";
+    if (measures.stream().allMatch(this::hasNo)) {
+      return Chart.empty(topic(name), blind ? hidden : "There were no full reviews", "");
+    }
     List<BarGrid.Line> lines =
         all().stream()
-            .filter(
-                figures ->
-                    figures.toSignOff().median().isPresent()
-                        && figures.toPublication().median().isPresent())
+            .filter(each -> !each.blind())
             .map(
-                figures ->
+                each ->
                     new BarGrid.Line(
-                        label(figures),
-                        List.of(figures.toSignOff().median(), figures.toPublication().median()),
+                        each.shortName(),
+                        measures.stream()
+                            .map(measure -> OptionalLong.of(each.count(measure)))
+                            .toList(),
                         false))
             .toList();
+    boolean several = all().stream().filter(each -> daysToPublish(each) > 0).count() > 1;
     return chart(
-        "Time to sign-off and publication",
-        slowestToPublish(),
-        lines.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new BarGrid(List.of("To sign-off", "To publication"), lines)),
-        List.of("Median days to sign-off", "Median days to publication"),
-        figures -> List.of(figures.toSignOff().text(), figures.toPublication().text()),
-        "Median calendar days from the referral. Reports that have not reached that point are not counted."
-            + (lines.isEmpty() || lines.size() == all().size()
-                ? ""
-                : " Partnerships without both figures are in the table only."));
+        name,
+        highest(each -> (double) daysToPublish(each))
+            .map(
+                each ->
+                    each.shortName()
+                        + " typically publishes "
+                        + Plural.count(daysToPublish(each), "day")
+                        + " after the referral"
+                        + (several ? ", the longest shown" : ""))
+            .orElse(
+                blind
+                    ? hidden
+                    : Plural.count(comparison.total(Measure.REVIEWS_UNDER_WAY), "full review")
+                        + " under way"),
+        Optional.of(new BarGrid(List.of("Under way", "Concluded", "Published"), lines)),
+        Stream.concat(
+                measures.stream().map(Column::of),
+                Stream.of(
+                    Column.daysTo("conclude", Measure.REVIEWS_CONCLUDED),
+                    Column.daysTo("publish", Measure.REVIEWS_PUBLISHED)))
+            .toList(),
+        "Days are calendar days from the referral.");
+  }
+
+  private static long daysToPublish(PartnershipFigures figures) {
+    return Elapsed.of(figures.rows(Measure.REVIEWS_PUBLISHED)).median().orElse(0L);
   }
 
   Chart actions() {
+    String name = "Actions";
+    List<Measure> measures =
+        List.of(Measure.ACTIONS_OVERDUE, Measure.ACTIONS_OPEN, Measure.ACTIONS_COMPLETED);
+    if (measures.stream().allMatch(this::hasNo)) {
+      return Chart.empty(topic(name), "No actions were open or completed", "");
+    }
     return chart(
-        "Actions on time",
-        latest(PartnershipFigures::actions, " was late with ", " actions", "No action was late"),
-        Optional.of(timeliness(PartnershipFigures::actions, "Share of measured actions")),
-        List.of("On time", "Late or overdue", "Not measured"),
-        figures ->
-            List.of(
-                figures.actions().onTime().text(),
-                figures.actions().late().text(),
-                figures.actions().unmeasured().text()),
-        "Actions that are not yet due, or have no dates, are not measured.");
+        name,
+        highest(each -> each.count(Measure.ACTIONS_OVERDUE))
+            .map(
+                each ->
+                    each.shortName()
+                        + " has "
+                        + Plural.count(each.count(Measure.ACTIONS_OVERDUE), "overdue action")
+                        + Plural.choose(
+                            all().size(),
+                            "",
+                            ", out of " + comparison.total(Measure.ACTIONS_OVERDUE) + " in all"))
+            .orElse("No actions are overdue"),
+        Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.NAVY), "action")),
+        Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),
+        "");
+  }
+
+  /** Only concerns that were found have a column. */
+  Chart concerns() {
+    String name = "Concerns";
+    String note = "Imported history does not record concerns.";
+    List<Measure> found =
+        Stream.of(Concern.values()).map(Measure::of).filter(measure -> !hasNo(measure)).toList();
+    return found.stream()
+        .max(Comparator.comparingInt(comparison::total))
+        .map(
+            commonest ->
+                chart(
+                    name,
+                    "The commonest concern is "
+                        + Sentence.uncapitalise(commonest.label())
+                        + ", in "
+                        + Plural.count(comparison.total(commonest), "referral"),
+                    Optional.empty(),
+                    found.stream().map(Column::of).toList(),
+                    note))
+        .orElse(Chart.empty(topic(name), "No concerns were recorded", note));
   }
 }

@@ -1,23 +1,29 @@
 package org.candour.application.reporting.comparison;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
-import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
 
 /**
  * Compares the partnerships that a person scrutinises. Each is read as its own tenant, under the
@@ -25,87 +31,130 @@ import org.candour.domain.time.LondonTime;
  */
 public record ComparisonService(QueryRunner queries) {
 
-  private record Source(Caller caller, ReviewSummaries summaries, boolean leavesOut) {}
+  private static final ReportPeriod ALL_TIME =
+      new ReportPeriod(YearMonth.of(1900, 1), 1100 * ReportPeriod.YEAR);
+
+  /** Returns whether the person is a scrutineer of any partnership. */
+  public boolean isScrutineer(PersonId person) {
+    return !callers(queries.signedIn(person), Caller::scrutineer).isEmpty();
+  }
 
   /**
-   * Returns empty unless the person scrutinises a partnership.
-   *
-   * @param concept the type of review; if empty, the one that most policies classify outcomes for
+   * Returns empty unless the person scrutinises a partnership, and the choice is one of those
+   * offered.
    */
-  public Optional<Comparison> compare(PersonId person, Years years, String concept) {
-    return compare(read(partnerships(person), years), years, concept, false);
+  public Optional<Comparison> compare(PersonId person, Comparison.Choice choice) {
+    return compare(callers(queries.signedIn(person), Caller::scrutinises), choice);
   }
 
-  /** Returns the figures of one partnership alone. */
-  public Optional<Comparison> compare(TenantUser user, Years years, String concept) {
-    return compare(read(List.of(user), years), years, concept, false);
+  /** Returns the figures of one partnership alone, which its business unit may also read. */
+  public Optional<Comparison> compare(TenantUser user, Comparison.Choice choice) {
+    return compare(
+        callers(List.of(user), caller -> caller.scrutinises() || caller.inBusinessUnit()), choice);
   }
 
-  /** Returns a board paper, which always covers the standard period and withholds small numbers. */
-  public Optional<GeneratedPaper> paper(PersonId person, String concept) {
-    Years years = Years.standard(LondonTime.dayOf(queries.now()));
-    List<Source> sources = read(partnerships(person), years);
-    return compare(sources, years, concept, false)
+  private Optional<Comparison> compare(List<Caller> callers, Comparison.Choice choice) {
+    LocalDate today = LondonTime.dayOf(queries.now());
+    List<String> concepts = concepts(callers.stream().map(Caller::framework).toList());
+    return commonestYear(callers, today)
+        .flatMap(current -> Years.parse(choice.year(), choice.years(), current, today))
         .flatMap(
-            onScreen ->
-                compare(sources, years, concept, true).map(paper -> paper.toPaper(onScreen)));
+            years ->
+                chosenType(concepts, choice.type())
+                    .map(
+                        concept ->
+                            new Comparison(
+                                concept,
+                                concepts,
+                                years,
+                                today,
+                                read(callers, years.period().first(), years.period())
+                                    .map(each -> each.ofType(concept))
+                                    .toList())));
   }
 
-  private List<TenantUser> partnerships(PersonId person) {
-    return queries.signedIn(person).stream()
-        .filter(user -> queries.resolveCaller(user).filter(Caller::scrutinises).isPresent())
+  /** Resolves {@link Comparison.Choice#type}; empty if it is not offered. */
+  public static Optional<String> chosenType(List<String> concepts, String wanted) {
+    if (wanted.isEmpty()) {
+      return Optional.of(concepts.stream().findFirst().orElse(Comparison.ALL_TYPES));
+    }
+    return Optional.of(wanted)
+        .filter(type -> type.equals(Comparison.ALL_TYPES) || concepts.contains(type));
+  }
+
+  private static Optional<ReportPeriod> commonestYear(List<Caller> callers, LocalDate today) {
+    List<ReportPeriod> years =
+        callers.stream().map(caller -> Figures.yearOf(caller.framework(), today)).toList();
+    return years.stream().max(Comparator.comparingInt(year -> Collections.frequency(years, year)));
+  }
+
+  /**
+   * Counts all that has happened to the referrals received between two dates, as the API's older
+   * endpoints do.
+   */
+  public List<PartnershipFigures> referrals(PersonId person, InclusiveDateRange received) {
+    return referrals(callers(queries.signedIn(person), Caller::scrutinises), received).toList();
+  }
+
+  private Stream<PartnershipFigures> referrals(List<Caller> callers, InclusiveDateRange received) {
+    return read(callers, received.from(), ALL_TIME)
+        .map(
+            each ->
+                each.only(review -> review.countsAsReview() && received.covers(review.received())));
+  }
+
+  /** Like {@link #referrals}, without imported history, wherever the person is a scrutineer. */
+  public List<PartnershipFigures> liveReferrals(PersonId person, InclusiveDateRange received) {
+    return referrals(callers(queries.signedIn(person), Caller::scrutineer), received)
+        .map(ComparisonService::live)
         .toList();
   }
 
-  private List<Source> read(List<TenantUser> users, Years years) {
+  /** Returns the same for one partnership, to its scrutineer or business unit. */
+  public Optional<PartnershipFigures> liveReferrals(TenantUser user, InclusiveDateRange received) {
+    return referrals(
+            callers(List.of(user), caller -> caller.scrutineer() || caller.inBusinessUnit()),
+            received)
+        .map(ComparisonService::live)
+        .findFirst();
+  }
+
+  private static PartnershipFigures live(PartnershipFigures figures) {
+    return figures.only(review -> !review.imported());
+  }
+
+  private List<Caller> callers(List<TenantUser> users, Predicate<Caller> allowed) {
     return users.stream()
-        .flatMap(
-            user ->
-                queries.find(user, ReadKind.COMPARISON, request -> read(request, years)).stream())
-        .sorted(Comparator.comparing(source -> source.caller().framework().name()))
+        .flatMap(user -> queries.resolveCaller(user).stream())
+        .filter(allowed)
+        .sorted(Comparator.comparing(caller -> caller.framework().name()))
         .toList();
   }
 
-  private static Optional<Comparison> compare(
-      List<Source> sources, Years years, String wanted, boolean forPaper) {
-    List<String> concepts =
-        concepts(sources.stream().map(source -> source.caller().framework()).toList());
-    if (sources.isEmpty() || !(wanted.isEmpty() || concepts.contains(wanted))) {
-      return Optional.empty();
-    }
-    String concept = wanted.isEmpty() ? concepts.stream().findFirst().orElse("review") : wanted;
-    return Optional.of(
-        new Comparison(
-            concept,
-            concepts,
-            years,
-            sources.get(0).summaries().day(),
-            sources.stream()
-                .map(
-                    source ->
-                        new FiguresCalculator(
-                                source.caller(), source.summaries(), concept, years, forPaper)
-                            .calculate(source.leavesOut()))
-                .toList()));
+  private Stream<PartnershipFigures> read(
+      List<Caller> callers, LocalDate since, ReportPeriod period) {
+    return callers.stream()
+        .flatMap(
+            caller ->
+                queries
+                    .find(
+                        caller.user(),
+                        ReadKind.COMPARISON,
+                        request -> Optional.of(read(request, since, period)))
+                    .stream());
   }
 
-  private static Optional<Source> read(RequestContext request, Years years) {
-    if (!request.caller().scrutinises()) {
-      return Optional.empty();
-    }
-    request.accessLog().logComparison(request.caller());
-    ReviewSummaries summaries =
-        new ReviewSummaryQuery(request)
-            .readReceived(LocalDate.of(years.first(), 1, 1), LocalDate.of(years.last(), 12, 31));
-    return Optional.of(
-        new Source(
-            request.caller(),
-            summaries,
-            !request
-                .tx()
-                .parties()
-                .casesExcluding(request.partnership(), request.person())
-                .isEmpty()));
+  private static PartnershipFigures read(
+      RequestContext request, LocalDate since, ReportPeriod period) {
+    Caller caller = request.caller();
+    request.accessLog().logComparison(caller);
+    ReviewSummaryQuery query = new ReviewSummaryQuery(request);
+    ReviewSummaries summaries = query.readSince(since);
+    return new PartnershipFigures(
+        caller,
+        Figures.of(caller.framework(), summaries, period),
+        summaries,
+        query.isAuditingBlind());
   }
 
   /**

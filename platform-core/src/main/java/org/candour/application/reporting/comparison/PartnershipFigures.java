@@ -1,93 +1,192 @@
 package org.candour.application.reporting.comparison;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import org.candour.application.reporting.smallnumbers.Count;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.PastReviewSummariser;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures.Stage;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
- * One partnership's figures for a type of review and a period, as one reader may see them.
+ * One partnership's {@link Figures} in a comparison, with what the reader may see of their rows.
  *
- * @param exact whether the reader may open every counted review
- * @param leavesOut whether any case is closed to the reader, in whichever period, and so not
- *     counted
- * @param outcomes the number of decisions by what they count as; empty text if they are
- *     unclassified
- * @param imported how many of the decisions come from imported history
- * @param openable the counted reviews that the reader may open
+ * @param blind whether outcomes are hidden, because the reader is auditing decisions blind
  */
 public record PartnershipFigures(
-    String partnership,
-    String name,
-    boolean exact,
-    boolean leavesOut,
-    Count decided,
-    Count undecided,
-    Count imported,
-    Map<String, Count> outcomes,
-    Timeliness decisions,
-    Optional<Limit> limit,
-    Elapsed toDecision,
-    Elapsed toSignOff,
-    Elapsed toPublication,
-    Timeliness actions,
-    List<ReviewSummary> openable) {
+    Caller caller, Figures figures, ReviewSummaries summaries, boolean blind) {
 
-  /** Those with no limit or no date, or not yet due, are {@code unmeasured}. */
-  public record Timeliness(Count onTime, Count late, Count unmeasured) {
-
-    /** Returns text such as "3 of 9 on time". */
-    public String text() {
-      if (onTime.withheld() || late.withheld()) {
-        return "Withheld";
-      }
-      long total = onTime.value().getAsLong() + late.value().getAsLong();
-      return total == 0 ? "None measured" : onTime.text() + " of " + total + " on time";
-    }
-  }
+  static final String HIDDEN = "Hidden";
 
   /** The partnership's own time limit, with its unit in the plural. */
   public record Limit(int length, String unit) {}
 
-  /** Calendar days from the referral, among the reviews that have reached a point. */
-  public record Elapsed(Count reached, OptionalLong median) {
-
-    public String text() {
-      if (median.isPresent()) {
-        return median.getAsLong() + " (of " + reached.text() + ")";
-      }
-      return reached.equals(Count.exact(0)) ? "None yet" : "Withheld";
-    }
+  public String partnership() {
+    return caller.user().partnership().value();
   }
 
-  /** Whether there is known to be nothing to count. */
-  public boolean hasNoDecisions() {
-    return decided.equals(Count.exact(0));
+  public String name() {
+    return caller.framework().name();
   }
 
-  /** Returns what a review's decision counts as in every partnership; empty text if nothing. */
-  public static String outcomeOf(ReviewSummary review) {
-    return review.decision().map(decision -> category(decision.concepts())).orElse("");
+  /** Drops the words that every partnership's name has, to fit beside a bar. */
+  String shortName() {
+    return name().replaceFirst("(?<=\\S) (Safeguarding|Partnership)\\b.*", "");
   }
 
-  static String category(Set<String> concepts) {
+  public PartnershipFigures only(Predicate<ReviewSummary> wanted) {
+    return new PartnershipFigures(caller, figures.only(wanted), summaries, blind);
+  }
+
+  public PartnershipFigures ofType(String concept) {
+    return concept.equals(Comparison.ALL_TYPES)
+        ? this
+        : only(review -> conceptOf(review).equals(concept));
+  }
+
+  /** Returns the figures of each type that has a review, in alphabetical order. */
+  public Map<String, PartnershipFigures> byType() {
+    Map<String, PartnershipFigures> types = new TreeMap<>();
+    figures.reviews().forEach(review -> types.computeIfAbsent(conceptOf(review), this::ofType));
+    return types;
+  }
+
+  /** The present policy classifies a review, so that one type is never split by its versions. */
+  public String conceptOf(ReviewSummary review) {
+    ReviewType type = caller.framework().reviews().get(review.type());
+    return type == null ? review.concept() : type.concept();
+  }
+
+  public boolean shows(Measure measure) {
+    return !(blind && measure.revealsOutcome());
+  }
+
+  /** Returns nothing for a measure that is hidden: ask {@link #shows} before printing a zero. */
+  public List<CountedRow> rows(Measure measure) {
+    return shows(measure) ? figures.rows(measure) : List.of();
+  }
+
+  public int count(Measure measure) {
+    return rows(measure).size();
+  }
+
+  public String text(Measure measure) {
+    return shows(measure) ? Integer.toString(count(measure)) : HIDDEN;
+  }
+
+  /**
+   * Whether the reader may see that a review is counted. A scrutineer sees this of any live case in
+   * which they have no conflict.
+   */
+  public boolean canList(ReviewSummary review) {
+    return summaries.canSee(review)
+        || (caller.scrutineer()
+            && review.kind() == ReviewSummary.Kind.REVIEW
+            && summaries.access(review) != ReviewSummaries.Access.CONFLICT);
+  }
+
+  /** Returns the counted rows that the reader may see, latest first. */
+  public List<CountedRow> listed(Measure measure) {
+    return rows(measure).stream()
+        .filter(row -> canList(row.review()))
+        .sorted(Comparator.comparing(CountedRow::day).reversed())
+        .toList();
+  }
+
+  public String referenceOf(ReviewSummary review) {
+    return (review.imported() ? summaries.forDisplay(review) : review).reference();
+  }
+
+  /**
+   * Counts the decisions by what they count as in every partnership, which is empty text if they
+   * are unclassified.
+   */
+  public Map<String, Long> outcomes() {
+    return blind
+        ? Map.of()
+        : rows(Measure.DECISIONS).stream()
+            .flatMap(row -> row.review().decision().stream())
+            .collect(
+                Collectors.groupingBy(
+                    decision -> category(decision.concepts()),
+                    TreeMap::new,
+                    Collectors.counting()));
+  }
+
+  /** Returns every category that a type's decisions have or could have. */
+  public Set<String> categories(String concept) {
+    Set<String> categories = new TreeSet<>(outcomes().keySet());
+    caller.framework().caseTypes().stream()
+        .filter(type -> type.concept().equals(concept))
+        .flatMap(type -> PastReviewSummariser.outcomes(type).stream())
+        .forEach(option -> categories.add(category(option.concepts())));
+    return categories;
+  }
+
+  private static String category(Set<String> concepts) {
     return concepts.stream().min(Comparator.naturalOrder()).orElse("");
   }
 
-  public static String outcomeLabel(String category) {
+  static String outcomeLabel(String category) {
     return category.isEmpty()
         ? "Other or not recorded"
         : Sentence.capitalise(category.replace('-', ' '));
   }
 
-  /** Returns whether a review met its first time limit; empty until then, or if it has none. */
-  public static Optional<Boolean> onTime(ReviewSummary review) {
-    return review.limit().flatMap(FirstLimit::onTime);
+  /** An imported decision without a date is not timed. */
+  public Elapsed toDecision() {
+    return Elapsed.of(
+        CountedRow.matching(rows(Measure.DECISIONS), row -> row.review().decided().isPresent()));
+  }
+
+  public Elapsed toStage(Stage stage) {
+    return new Elapsed(
+        rows(Measure.REFERRALS).stream()
+            .flatMap(row -> row.review().conduct().stream())
+            .flatMap(conduct -> Stream.ofNullable(conduct.days().get(stage)))
+            .toList());
+  }
+
+  /** Returns the limits of the referrals that any of these measures counts. */
+  Stream<FirstLimit> limits(Measure... measures) {
+    return Stream.of(measures)
+        .flatMap(measure -> rows(measure).stream())
+        .flatMap(row -> row.review().limit().stream());
+  }
+
+  /** Returns the commonest limit, since a single review may have had an extension. */
+  public Optional<Limit> limit() {
+    return limits(Measure.REFERRALS, Measure.ON_TIME, Measure.LATE)
+        .map(
+            limit ->
+                new Limit(
+                    limit.length(),
+                    limit
+                        .unit()
+                        .name()
+                        .toLowerCase(Locale.ROOT)
+                        .replace('_', ' ')
+                        .replaceFirst("s?$", "s")))
+        .collect(Collectors.groupingBy(limit -> limit, LinkedHashMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
   }
 }

@@ -3,25 +3,24 @@ package org.candour.application.reporting.comparison;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.document.xlsx.SpreadsheetColumn;
 import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 
 /**
- * A spreadsheet of one partnership's reviews in a period, summarised by kind and listed
- * individually. Small numbers are not suppressed, because the reader has access to every case.
- *
- * @param only the concern that listed reviews must have; empty lists all
+ * The API's spreadsheet of the live referrals received between two dates, summarised by type and
+ * listed.
  */
-record ReviewStatisticsWorkbook(List<ReviewFigures> all, Optional<ScrutinyConcern> only)
+public record ReviewStatisticsWorkbook(PartnershipFigures all)
     implements SpreadsheetWriter.Content {
   private static final List<SpreadsheetColumn> FIGURES =
       List.of(
@@ -38,26 +37,23 @@ record ReviewStatisticsWorkbook(List<ReviewFigures> all, Optional<ScrutinyConcer
   }
 
   private void figures(SpreadsheetWriter.Sheet sheet) throws IOException {
-    Map<String, List<ReviewFigures>> kinds =
-        new TreeMap<>(all.stream().collect(Collectors.groupingBy(ReviewFigures::concept)));
-    for (Map.Entry<String, List<ReviewFigures>> kind : kinds.entrySet()) {
-      String name = capitalise(kind.getKey());
-      List<ReviewFigures> reviewFigures = kind.getValue();
-      sheet.row(name, "Referrals received", reviewFigures.size(), "", "");
+    for (Map.Entry<String, PartnershipFigures> type : all.byType().entrySet()) {
+      String name = Sentence.capitalise(type.getKey());
+      PartnershipFigures figures = type.getValue();
+      sheet.row(name, Measure.REFERRALS.label(), figures.count(Measure.REFERRALS), "", "");
       for (Stage stage : Stage.values()) {
-        long[] days = ReviewComparison.days(reviewFigures, stage);
-        if (days.length > 0) {
+        Elapsed days = figures.toStage(stage);
+        if (days.reached() > 0) {
           sheet.row(
               name,
               label(stage),
-              days.length,
-              ReviewComparison.lowerMedian(days),
-              ReviewComparison.percentile80(days));
+              days.reached(),
+              days.median().orElseThrow(),
+              days.fourInFive().orElseThrow());
         }
       }
-      for (ScrutinyConcern concern : ScrutinyConcern.values()) {
-        long found = reviewFigures.stream().filter(review -> concern.in(review) > 0).count();
-        sheet.row(name, concern.label(), found, "", "");
+      for (Concern concern : Concern.values()) {
+        sheet.row(name, Measure.of(concern).label(), figures.count(Measure.of(concern)), "", "");
       }
     }
   }
@@ -75,38 +71,30 @@ record ReviewStatisticsWorkbook(List<ReviewFigures> all, Optional<ScrutinyConcer
                 SpreadsheetColumn.number(
                     "Days until it was " + label(stage).toLowerCase(Locale.UK)))
         .forEach(columns::add);
-    Arrays.stream(ScrutinyConcern.values())
-        .map(scrutinyConcern -> SpreadsheetColumn.number(scrutinyConcern.label()))
+    Arrays.stream(Concern.values())
+        .map(concern -> SpreadsheetColumn.number(Measure.of(concern).label()))
         .forEach(columns::add);
     return columns;
   }
 
   private void reviews(SpreadsheetWriter.Sheet sheet) throws IOException {
-    List<ReviewFigures> wanted =
-        all.stream()
-            .filter(
-                review -> only.map(scrutinyConcern -> scrutinyConcern.in(review) > 0).orElse(true))
-            .sorted(Comparator.comparing(ReviewFigures::received).reversed())
-            .toList();
-    for (ReviewFigures review : wanted) {
+    for (CountedRow row : all.listed(Measure.REFERRALS)) {
+      ReviewFigures review = row.review().conduct().orElseThrow();
       List<Object> cells =
           new ArrayList<>(
-              List.of(review.reference(), capitalise(review.concept()), review.received()));
+              List.of(
+                  review.reference(),
+                  Sentence.capitalise(all.conceptOf(row.review())),
+                  review.received()));
       for (Stage stage : Stage.values()) {
         cells.add(Optional.<Object>ofNullable(review.days().get(stage)).orElse(""));
       }
-      Arrays.stream(ScrutinyConcern.values())
-          .map(scrutinyConcern -> scrutinyConcern.in(review))
-          .forEach(cells::add);
+      Arrays.stream(Concern.values()).map(review::count).forEach(cells::add);
       sheet.row(cells.toArray());
     }
   }
 
   private static String label(Stage stage) {
-    return capitalise(stage.name().toLowerCase(Locale.ROOT));
-  }
-
-  private static String capitalise(String text) {
-    return text.substring(0, 1).toUpperCase(Locale.UK) + text.substring(1);
+    return Sentence.capitalise(stage.name().toLowerCase(Locale.ROOT));
   }
 }

@@ -1,14 +1,17 @@
 package org.candour.application.reporting.figures;
 
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -25,6 +28,20 @@ public record Figures(
   public static Figures of(Framework framework, ReviewSummaries summaries, ReportPeriod period) {
     ReviewSummaries atEnd = summaries.asAt(period.last());
     return new Figures(new FullReviews(framework), period, atEnd.day(), atEnd.includingConflicts());
+  }
+
+  /**
+   * Returns the reporting year that contains a day. It begins in April unless the policy's reports
+   * say otherwise.
+   */
+  public static ReportPeriod yearOf(Framework framework, LocalDate day) {
+    Month begins =
+        framework.matterTypes().stream()
+            .flatMap(type -> PeriodReportTemplate.of(type).stream())
+            .map(PeriodReportTemplate::yearBegins)
+            .findFirst()
+            .orElse(Month.APRIL);
+    return ReportPeriod.containing(day, begins, ReportPeriod.YEAR);
   }
 
   /** Returns the figures for some of the records, such as those of one type. */
@@ -49,6 +66,15 @@ public record Figures(
       case REVIEWS_UNDER_WAY -> full().atEnd(review -> FullReviews.concluded(review).isEmpty());
       case REVIEWS_CONCLUDED -> full().dated(FullReviews::concluded);
       case REVIEWS_PUBLISHED -> full().dated(ReviewSummary::published);
+      case DEADLINE_MISSED -> arising(Concern.LATE);
+      case DEADLINE_OVERDUE -> outstanding(Concern.OVERDUE);
+      case INQUORATE -> arising(Concern.INQUORATE);
+      case DISSENT -> arising(Concern.DISSENT);
+      case OVERRIDDEN -> arising(Concern.OVERRIDDEN);
+      case EXTENDED -> arising(Concern.EXTENDED);
+      case UNANSWERED -> outstanding(Concern.UNANSWERED);
+      case ACTIONS_ON_TIME -> completed(true);
+      case ACTIONS_LATE -> completed(false);
       case ACTIONS_COMPLETED -> actions().completed();
       case ACTIONS_OPEN -> actions().inProgress();
       case ACTIONS_OVERDUE -> actions().overdue();
@@ -89,6 +115,27 @@ public record Figures(
         .filter(
             limit -> !limit.onTime().orElse(true) || (review.isRunning() && limit.isOverdue(day)))
         .map(limit -> limit.due().plusDays(1));
+  }
+
+  private List<CountedRow> arising(Concern concern) {
+    return dated(
+        review ->
+            review
+                .conduct()
+                .flatMap(
+                    conduct ->
+                        conduct.daysOf(concern).stream().filter(period::contains).findFirst()));
+  }
+
+  private List<CountedRow> outstanding(Concern concern) {
+    return atEnd(
+        review -> review.conduct().filter(conduct -> conduct.count(concern) > 0).isPresent());
+  }
+
+  private List<CountedRow> completed(boolean onTime) {
+    return CountedRow.matching(
+        actions().completed(),
+        row -> row.action().flatMap(ActionSummary::onTime).equals(Optional.of(onTime)));
   }
 
   private List<CountedRow> atEnd(Predicate<ReviewSummary> state) {

@@ -1,5 +1,7 @@
 package org.candour.application.reporting.figures;
 
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
+
 /**
  * Something that the service counts, with the sentence that explains it beside the figure. {@link
  * Figures} does the counting. The constants' names are API codes.
@@ -20,6 +22,28 @@ public enum Measure {
   REVIEWS_CONCLUDED(
       "Reviews concluded", "A full review concludes on the day that its report is signed off."),
   REVIEWS_PUBLISHED("Reviews published", "Full reviews count on the day that they were published."),
+  DEADLINE_MISSED(
+      "Deadlines missed",
+      "Referrals with a deadline that passed in the period, for work that was then done late or not at all."),
+  DEADLINE_OVERDUE(
+      "Deadlines currently overdue",
+      "Referrals with a deadline that had passed by the end of the period, for work that is still owed."),
+  INQUORATE(
+      "Decisions at inquorate meetings",
+      "Referrals on which an inquorate meeting tried to decide in the period."),
+  DISSENT(
+      "Dissent and disagreements",
+      "Referrals with a vote against a decision, or a disagreement raised, in the period."),
+  OVERRIDDEN(
+      "Departures from procedure",
+      "Referrals in which a rule was set aside, with a reason, in the period."),
+  EXTENDED("Deadlines extended", "Referrals that were given more time in the period."),
+  UNANSWERED(
+      "Challenges awaiting a response",
+      "Referrals received by the end of the period that now have an unanswered challenge or a decision sent back."),
+  ACTIONS_ON_TIME(
+      "Completed on time", "Actions completed in the period, on or before their due date."),
+  ACTIONS_LATE("Completed late", "Actions completed in the period, after their due date."),
   ACTIONS_COMPLETED(
       "Completed", "Actions count as completed on the day that their owner reported them done."),
   ACTIONS_OPEN(
@@ -41,6 +65,19 @@ public enum Measure {
   Measure(String label, String definition) {
     this.label = label;
     this.definition = definition;
+  }
+
+  /** Returns the measure of the referrals that have a concern. */
+  public static Measure of(Concern concern) {
+    return switch (concern) {
+      case LATE -> DEADLINE_MISSED;
+      case OVERDUE -> DEADLINE_OVERDUE;
+      case INQUORATE -> INQUORATE;
+      case DISSENT -> DISSENT;
+      case OVERRIDDEN -> OVERRIDDEN;
+      case EXTENDED -> EXTENDED;
+      case UNANSWERED -> UNANSWERED;
+    };
   }
 
   public String label() {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.LoadedCase;
@@ -35,18 +34,12 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the summaries as they are today. */
   public ReviewSummaries read() {
-    return read(
-        repository().current(request.partnership()),
-        history().withoutText(request.partnership()),
-        row -> true);
+    return read(history().withoutText(request.partnership()));
   }
 
-  /** Returns the summaries of only the reviews and matters received between two days, inclusive. */
-  public ReviewSummaries readReceived(LocalDate first, LocalDate last) {
-    return read(
-        repository().changedSince(request.partnership(), first),
-        history().receivedBetween(request.partnership(), first, last),
-        row -> !row.received().isBefore(first) && !row.received().isAfter(last));
+  /** Leaves out imported reviews that no figure counts from this day on, which is faster. */
+  public ReviewSummaries readSince(LocalDate first) {
+    return read(history().activeSince(request.partnership(), first));
   }
 
   /**
@@ -60,9 +53,8 @@ public record ReviewSummaryQuery(RequestContext request) {
             .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
   }
 
-  private ReviewSummaries read(
-      Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
-    Map<String, CaseSummary> cases = new HashMap<>(stored);
+  private ReviewSummaries read(List<PastReview> imported) {
+    Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
     cases.putAll(
         new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
             .rebuild("", Integer.MAX_VALUE));
@@ -74,7 +66,7 @@ public record ReviewSummaryQuery(RequestContext request) {
         imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
     rows.replaceAll(tracked::remainder);
     rows.addAll(pastRows);
-    rows.removeIf(wanted.negate());
+
     return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases, imported));
   }
 

@@ -36,6 +36,7 @@ import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
@@ -354,7 +355,12 @@ class CaseAccessEnforcementTest {
   }
 
   private static int compared(Fixture at, InclusiveDateRange year) {
-    return at.casework().scrutiny().cases(at.user("scrutineer"), year).orElseThrow().cases().size();
+    return at.casework()
+        .comparisons()
+        .liveReferrals(at.user("scrutineer"), year)
+        .orElseThrow()
+        .listed(Measure.REFERRALS)
+        .size();
   }
 
   @Test

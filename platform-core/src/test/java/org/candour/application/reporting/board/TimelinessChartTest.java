@@ -100,7 +100,8 @@ class TimelinessChartTest {
             one.position(),
             List.of(),
             List.of(),
-            2);
+            2,
+            Optional.empty());
 
     assertThat(chart(DUE, one, three).note())
         .contains("2 reviews counted here are about 4 people.");

@@ -3,21 +3,19 @@ package org.candour.web.assurance.scrutiny;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
-import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
-import org.candour.application.reporting.comparison.Years;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -26,9 +24,8 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
+import org.candour.web.reporting.comparison.ComparisonFilter;
 import org.candour.web.reporting.comparison.ComparisonPage;
-import org.candour.web.reporting.comparison.PartnershipComparisonPage;
-import org.candour.web.reporting.comparison.ReportingPeriodChoice;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that cover all of a scrutineer's partnerships. Anyone else gets 404. */
@@ -39,42 +36,29 @@ public class ComparisonController extends AbstractController {
 
   @Inject ComparisonService comparisonService;
   @Inject ScrutinyAuditService scrutinyAuditService;
-  @Inject ScrutinyStatisticsService scrutiny;
+
   @Inject PageClock clock;
 
   @GET
   @RateLimited(RateLimit.COMPARISON)
-  public Response compare(
-      @QueryParam("received") @DefaultValue("") String received,
-      @QueryParam("years") @DefaultValue("") String years,
-      @QueryParam("type") @DefaultValue("") String type) {
-    PersonId person = account();
-    Years period = Years.parse(received, years, today()).orElse(Years.standard(today()));
+  public Response compare(@Context UriInfo uri) {
     return PageResponses.show(
         "scrutiny/comparison.vm",
         WorkspaceUrls.page(ScrutineerMenu.COMPARE, "Compare partnerships"),
         ComparisonPage.of(
-            comparisonService.compare(person, period, type).orElseThrow(NotFoundException::new),
-            scrutiny.scrutineer(person)));
+            comparisonService
+                .compare(account(), ComparisonFilter.choice(uri))
+                .orElseThrow(NotFoundException::new)));
   }
 
-  /** Compares the warning signs in live cases. */
   @GET
   @Path("concerns")
-  @RateLimited(RateLimit.COMPARISON)
-  public Response concerns(@QueryParam("received") @DefaultValue("") String received) {
-    PersonId person = account();
-    if (!scrutiny.scrutineer(person)) {
+  public Response concerns(@Context UriInfo uri) {
+    if (!comparisonService.isScrutineer(account())) {
       throw new NotFoundException();
     }
-    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today());
-    return PageResponses.show(
-        "scrutiny/compare.vm",
-        WorkspaceUrls.page(ScrutineerMenu.COMPARE, "Compare stages and concerns"),
-        PartnershipComparisonPage.of(
-            scrutiny.compareExactly(person, period.period()),
-            period,
-            period.links("/scrutiny/concerns", today())));
+    return PageResponses.redirectTo(
+        ScrutineerMenu.COMPARE + ComparisonFilter.queryOf(uri) + "#concerns");
   }
 
   @GET
@@ -83,10 +67,9 @@ public class ComparisonController extends AbstractController {
     List<ScrutinyWorkspace> workspaces = workspaces();
     Comparison comparison =
         comparisonService
-            .compare(account(), Years.standard(today()), "")
+            .compare(account(), Comparison.Choice.of(""))
             .orElseThrow(NotFoundException::new);
-    ScrutinyHomePage page =
-        ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison, false), today());
+    ScrutinyHomePage page = ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison), today());
     return PageResponses.show(
         "scrutiny/home.vm", WorkspaceUrls.page(ScrutineerMenu.HOME, page.heading()), page);
   }

@@ -10,6 +10,7 @@ import org.candour.application.common.command.SamplingCommand;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.web.common.form.Control;
@@ -18,7 +19,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
-import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 
 /** The form on which a scrutineer specifies a sample. */
 public record SampleForm(Framework framework) {
@@ -75,10 +75,7 @@ public record SampleForm(Framework framework) {
   public List<Option> kinds() {
     List<Option> kinds = new ArrayList<>();
     kinds.add(new Option("", "All types of review"));
-    concepts()
-        .forEach(
-            concept ->
-                kinds.add(new Option(concept, PartnershipComparisonPage.capitalise(concept))));
+    concepts().forEach(concept -> kinds.add(new Option(concept, Sentence.capitalise(concept))));
     return kinds;
   }
 

@@ -9,9 +9,9 @@ import org.candour.application.assurance.scrutiny.SampleView.Drawn;
 import org.candour.application.assurance.scrutiny.SampleView.Repeated;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.form.AnswerLine;
-import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 
 /**
  * View model of one sample.
@@ -145,9 +145,7 @@ public record SamplePage(
     return new Row(
         drawn.reference(),
         aCase,
-        drawn.concepts().stream()
-            .map(PartnershipComparisonPage::capitalise)
-            .collect(Collectors.joining(", ")),
+        drawn.concepts().stream().map(Sentence::capitalise).collect(Collectors.joining(", ")),
         drawn.received().map(LondonTime::format).orElse("Not known"),
         drawn.number(),
         notes(drawn.notes()),

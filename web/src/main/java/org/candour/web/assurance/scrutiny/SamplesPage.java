@@ -5,9 +5,9 @@ import java.util.Locale;
 import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 
 /**
  * View model of the samples drawn so far, with the form for drawing one.
@@ -64,9 +64,7 @@ public record SamplesPage(
     return row.population()
         .map(all -> all + " " + text)
         .orElse(
-            PartnershipComparisonPage.capitalise(text)
-                + ". Number of cases: "
-                + NOT_SHOWN.toLowerCase(Locale.UK));
+            Sentence.capitalise(text) + ". Number of cases: " + NOT_SHOWN.toLowerCase(Locale.UK));
   }
 
   /** Explains why some figures are hidden; empty if none are. */

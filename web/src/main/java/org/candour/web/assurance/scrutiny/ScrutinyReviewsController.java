@@ -8,44 +8,49 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import java.time.LocalDate;
-import java.util.List;
+import jakarta.ws.rs.core.UriInfo;
 import org.candour.application.common.request.Caller;
-import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
-import org.candour.domain.time.LondonTime;
-import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.Link;
-import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import org.candour.web.reporting.comparison.ReportingPeriodChoice;
+import org.candour.web.reporting.comparison.ComparisonFilter;
 
 /** Lists the reviews behind a partnership's figures. */
 @Path("p/{partnership}/scrutiny")
 @Controller
 @RequestScoped
 public class ScrutinyReviewsController extends AbstractController {
-  @Inject ScrutinyStatisticsService scrutiny;
-  @Inject PageClock clock;
+  @Inject ComparisonService comparisonService;
 
-  /** Shows the list to the scrutineer or the business unit. */
   @GET
   @RateLimited(RateLimit.COMPARISON)
-  public Response reviews(
-      @QueryParam("received") @DefaultValue("") String received,
-      @QueryParam("show") @DefaultValue("") String show) {
+  public Response reviews(@Context UriInfo uri) {
     Caller caller = caller();
-    LocalDate today = LondonTime.dayOf(clock.instant());
-    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today);
-    List<ReviewFigures> all =
-        scrutiny.reviews(caller.user(), period.period()).orElseThrow(NotFoundException::new);
-    List<Link> periods = period.links(ScrutinyUrls.reviews(caller), today);
     return PageResponses.show(
         "scrutiny/reviews.vm",
         ScrutinyUrls.page(caller, "Scrutiny"),
-        ScrutinyReviewsPage.of(all, caller, period, periods, show));
+        ScrutinyReviewsPage.of(
+            comparisonService
+                .compare(caller.user(), ComparisonFilter.choice(uri))
+                .orElseThrow(NotFoundException::new),
+            ComparisonFilter.measure(uri)));
+  }
+
+  @GET
+  @Path("decisions")
+  public Response decisions(
+      @Context UriInfo uri, @QueryParam("show") @DefaultValue("") String show) {
+    Caller caller = caller();
+    if (!caller.scrutinises()) {
+      throw new NotFoundException();
+    }
+    return PageResponses.redirectTo(
+        ScrutinyUrls.reviews(caller)
+            + ComparisonFilter.queryOf(uri)
+            + (show.equals("late") ? "&measure=late" : ""));
   }
 }

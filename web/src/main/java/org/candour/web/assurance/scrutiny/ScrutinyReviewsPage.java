@@ -1,109 +1,129 @@
 package org.candour.web.assurance.scrutiny;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
-import org.candour.application.reporting.comparison.ScrutinyConcern;
-import org.candour.domain.rule.Plural;
+import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.journal.Provenance;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures;
-import org.candour.engine.scrutiny.ReviewFigures.Stage;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.common.Link;
-import org.candour.web.reporting.comparison.PartnershipComparisonPage;
-import org.candour.web.reporting.comparison.ReportingPeriodChoice;
+import org.candour.web.reporting.comparison.ComparisonFilter;
 
 /**
- * View model of the reviews behind a partnership's figures.
+ * View model of the rows behind one of a partnership's figures.
  *
- * @param concerns a link for each concern to the reviews that have it; it has no URL if none does
- * @param period the period, worded to follow "received in"
- * @param activeFilter the label of the active filter; empty if there is none
- * @param spreadsheetUrl the URL of the spreadsheet download
+ * @param measures a link for each measure to its rows; it has no URL if there are none
+ * @param unlisted says how many counted rows the reader may not see; empty if none
  */
 public record ScrutinyReviewsPage(
     List<Link> tabs,
-    String period,
-    List<Link> periods,
-    List<Link> concerns,
-    String activeFilter,
+    String action,
+    ComparisonFilter filter,
+    List<Link> measures,
+    String measure,
+    String heading,
+    String definition,
     List<Row> rows,
+    String unlisted,
     String spreadsheetUrl) {
+
   public record Row(
-      String reference,
-      String href,
-      String kind,
-      String received,
-      List<String> stages,
-      List<String> concerns) {}
+      Link review, String detail, String outcome, String timing, List<String> concerns) {}
 
-  static ScrutinyReviewsPage of(
-      List<ReviewFigures> all,
-      Caller caller,
-      ReportingPeriodChoice period,
-      List<Link> periods,
-      String show) {
+  static ScrutinyReviewsPage of(Comparison comparison, Measure measure) {
+    PartnershipFigures figures = comparison.partnerships().get(0);
+    Caller caller = figures.caller();
     String address = ScrutinyUrls.reviews(caller);
-    Optional<ScrutinyConcern> concern = ScrutinyConcern.of(show);
+    ComparisonFilter filter = ComparisonFilter.of(comparison);
+    List<Row> rows = figures.listed(measure).stream().map(row -> row(figures, row)).toList();
+    int unlisted = figures.count(measure) - rows.size();
     return new ScrutinyReviewsPage(
-        ScrutinyUrls.tabs(caller, address),
-        period.label(),
-        periods,
-        concerns(all, address, period, concern),
-        concern.map(ScrutinyConcern::label).orElse(""),
-        all.stream()
-            .filter(r -> concern.map(c -> c.in(r) > 0).orElse(true))
-            .sorted(Comparator.comparing(ReviewFigures::received).reversed())
-            .map(r -> row(r, caller))
-            .toList(),
-        period.urlWith(
-            ScrutinyUrls.figures(caller), "show", concern.map(ScrutinyConcern::code).orElse("")));
-  }
-
-  private static List<Link> concerns(
-      List<ReviewFigures> all,
-      String address,
-      ReportingPeriodChoice period,
-      Optional<ScrutinyConcern> chosen) {
-    List<Link> links = new ArrayList<>();
-    links.add(
-        new Link(
-            "All reviews (" + all.size() + ")",
-            period.code().isEmpty() ? address : address + "?received=" + period.code(),
-            chosen.isEmpty()));
-    for (ScrutinyConcern concern : ScrutinyConcern.values()) {
-      long reviews = all.stream().filter(r -> concern.in(r) > 0).count();
-      links.add(
-          new Link(
-              concern.label() + " (" + reviews + ")",
-              reviews == 0 ? "" : period.urlWith(address, "show", concern.code()),
-              chosen.equals(Optional.of(concern))));
-    }
-    return links;
-  }
-
-  private static Row row(ReviewFigures review, Caller caller) {
-    return new Row(
-        review.reference(),
-        ScrutinyUrls.caseUrl(caller, review.reference()),
-        PartnershipComparisonPage.capitalise(review.concept()),
-        LondonTime.format(review.received()),
-        Arrays.stream(Stage.values())
+        caller.scrutineer() || caller.inBusinessUnit()
+            ? ScrutinyUrls.tabs(caller, address)
+            : List.of(),
+        address,
+        filter,
+        Stream.of(Measure.values())
+            .filter(figures::shows)
             .map(
-                s ->
-                    Optional.ofNullable(review.days().get(s))
-                        .map(ScrutinyReviewsPage::days)
-                        .orElse(""))
+                each ->
+                    new Link(
+                        label(each) + " (" + figures.count(each) + ")",
+                        figures.count(each) == 0 ? "" : address + filter.queryFor(each),
+                        each == measure))
             .toList(),
-        Arrays.stream(ScrutinyConcern.values())
-            .filter(c -> c.in(review) > 0)
-            .map(c -> c.label() + ": " + c.in(review))
-            .toList());
+        ComparisonFilter.code(measure),
+        label(measure) + ", " + comparison.years().label(),
+        figures.shows(measure) ? measure.definition() : Measure.HIDDEN_WHILE_BLIND,
+        rows,
+        unlisted == 0 ? "" : "The total includes " + unlisted + " that you cannot open.",
+        ScrutinyUrls.figures(caller) + filter.queryFor(measure));
   }
 
-  private static String days(long days) {
-    return Plural.count(days, "day");
+  private static String label(Measure measure) {
+    return switch (measure) {
+      case ACTIONS_ON_TIME, ACTIONS_LATE, ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+          "Actions " + Sentence.uncapitalise(measure.label());
+      default -> measure.label();
+    };
+  }
+
+  private static Row row(PartnershipFigures figures, CountedRow row) {
+    ReviewSummary review = row.review();
+    Caller caller = figures.caller();
+    return new Row(
+        Link.to(
+            figures.referenceOf(review) + (review.imported() ? " (imported)" : ""),
+            review.imported() && !caller.canReadHistory()
+                ? ""
+                : WorkspaceUrls.base(caller) + "/" + review.path()),
+        review.typeName()
+            + ", received "
+            + LondonTime.format(review.received())
+            + row.action()
+                .flatMap(ActionSummary::due)
+                .map(due -> ". Action due " + LondonTime.format(due))
+                .orElse(""),
+        figures.summaries().canSee(review)
+            ? review
+                .decision()
+                .map(made -> made.label() + (made.doneOutside() ? ". " + Provenance.LABEL : ""))
+                .orElse("No decision")
+            : "Not shown",
+        review
+            .limit()
+            .map(
+                limit ->
+                    timing(limit, review.isRunning() && limit.isOverdue(figures.figures().day())))
+            .orElse("Not measured"),
+        review.conduct().map(ScrutinyReviewsPage::concerns).orElse(List.of()));
+  }
+
+  private static String timing(FirstLimit limit, boolean overdue) {
+    return limit
+        .met()
+        .map(
+            met ->
+                (met.day().isAfter(limit.due()) ? "Late: " : "On time: ")
+                    + met.used()
+                    + " of "
+                    + limit.length())
+        .orElse(overdue ? "Overdue" : "Not measured");
+  }
+
+  private static List<String> concerns(ReviewFigures conduct) {
+    return Stream.of(Concern.values())
+        .filter(concern -> conduct.count(concern) > 0)
+        .map(concern -> Measure.of(concern).label() + ": " + conduct.count(concern))
+        .toList();
   }
 }

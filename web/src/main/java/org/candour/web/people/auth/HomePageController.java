@@ -17,7 +17,7 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.people.PendingInvitationService;
 import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.partnerships.PartnershipService;
-import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.work.home.HomeService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -41,7 +41,7 @@ import org.candour.web.people.admin.OperatorController;
 public class HomePageController extends AbstractController {
   @Inject PartnershipService partnershipService;
   @Inject HomeService homeService;
-  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject ComparisonService comparisonService;
   @Inject OperatorAccessService operating;
   @Inject SavedForms savedForms;
   @Inject PendingInvitationService invitations;
@@ -72,7 +72,7 @@ public class HomePageController extends AbstractController {
             Page.plain("Choose a partnership"),
             new Choices(
                 all.stream().map(m -> Link.to(m.name(), landingUrl(m, person))).toList(),
-                scrutiny.scrutineer(person),
+                comparisonService.isScrutineer(person),
                 operates));
   }
 

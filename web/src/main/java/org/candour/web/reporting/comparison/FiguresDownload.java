@@ -2,20 +2,17 @@ package org.candour.web.reporting.comparison;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.reporting.comparison.ScrutinyConcern;
-import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
-import org.candour.domain.time.LondonTime;
+import jakarta.ws.rs.core.UriInfo;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.PageClock;
 
 /**
  * Downloads a partnership's figures for a year as a spreadsheet. It renders no page, so it is not
@@ -24,20 +21,14 @@ import org.candour.web.common.PageClock;
 @Path("p/{partnership}/spreadsheets/figures")
 @RequestScoped
 public class FiguresDownload extends AbstractController {
-  @Inject ScrutinyStatisticsService scrutiny;
-  @Inject PageClock clock;
+  @Inject ComparisonService comparisonService;
 
-  /** Returns the spreadsheet to the scrutineer or the business unit. */
   @GET
   @RateLimited(RateLimit.COMPARISON)
-  public Response figures(
-      @QueryParam("received") @DefaultValue("") String received,
-      @QueryParam("show") @DefaultValue("") String show) {
-    return scrutiny
-        .spreadsheet(
-            caller().user(),
-            ReportingPeriodChoice.of(received, LondonTime.dayOf(clock.instant())).period(),
-            ScrutinyConcern.of(show))
+  public Response figures(@Context UriInfo uri) {
+    return comparisonService
+        .compare(caller().user(), ComparisonFilter.choice(uri))
+        .map(comparison -> comparison.toSpreadsheet(ComparisonFilter.measure(uri)))
         .map(DownloadResponses::workbook)
         .orElseThrow(NotFoundException::new);
   }

@@ -16,8 +16,8 @@ public interface HistoryRepository {
   /** Like {@link #all}, but without titles, wording, notes or sources, for counting. */
   List<PastReview> withoutText(PartnershipId partnership);
 
-  /** Returns those received between two days, inclusive, without text. */
-  List<PastReview> receivedBetween(PartnershipId partnership, LocalDate first, LocalDate last);
+  /** Like {@link #withoutText}, but leaves out reviews whose work had all ended before a day. */
+  List<PastReview> activeSince(PartnershipId partnership, LocalDate day);
 
   Optional<PastReview> find(PartnershipId partnership, String id);
 

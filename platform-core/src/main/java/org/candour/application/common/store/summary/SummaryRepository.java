@@ -1,6 +1,5 @@
 package org.candour.application.common.store.summary;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,9 +17,6 @@ public interface SummaryRepository {
 
   /** Returns the valid summaries by case id, without checking access. */
   Map<String, CaseSummary> current(PartnershipId partnership);
-
-  /** Like {@link #current}, but leaves out cases that last changed well before the day. */
-  Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day);
 
   /** Returns up to {@code maximum} cases after this id that have no valid summary, in id order. */
   List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum);

@@ -1,0 +1,81 @@
+package org.candour.application.reporting.comparison;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * A comparison as a spreadsheet: every total, then the rows behind one measure that the reader may
+ * see.
+ */
+record ComparisonWorkbook(Comparison comparison, Measure listed)
+    implements SpreadsheetWriter.Content {
+
+  @Override
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    SpreadsheetColumn partnership = SpreadsheetColumn.text("Partnership", 40);
+    SpreadsheetColumn type = SpreadsheetColumn.text("Type of review", 30);
+    SpreadsheetColumn measure = SpreadsheetColumn.text("Measure", 36);
+    workbook.sheet(
+        "Figures",
+        List.of(
+            partnership,
+            type,
+            measure,
+            SpreadsheetColumn.number("Number"),
+            SpreadsheetColumn.text("How it is counted", 100)),
+        this::totals);
+    workbook.sheet(
+        "Reviews",
+        List.of(
+            partnership,
+            type,
+            measure,
+            SpreadsheetColumn.text("Case", 16),
+            SpreadsheetColumn.day("Referral received"),
+            SpreadsheetColumn.day("Counted on")),
+        this::rows);
+  }
+
+  private void totals(SpreadsheetWriter.Sheet sheet) throws IOException {
+    String type = Comparison.typeLabel(comparison.concept());
+    for (PartnershipFigures figures : comparison.partnerships()) {
+      for (Measure measure : Measure.values()) {
+        if (figures.shows(measure)) {
+          sheet.row(
+              figures.name(), type, measure.label(), figures.count(measure), measure.definition());
+        } else {
+          sheet.row(figures.name(), type, measure.label(), "", Measure.HIDDEN_WHILE_BLIND);
+        }
+      }
+      for (Map.Entry<String, Long> outcome : figures.outcomes().entrySet()) {
+        sheet.row(
+            figures.name(),
+            type,
+            "Outcome: " + PartnershipFigures.outcomeLabel(outcome.getKey()),
+            outcome.getValue(),
+            Measure.DECISIONS.definition());
+      }
+    }
+  }
+
+  private void rows(SpreadsheetWriter.Sheet sheet) throws IOException {
+    for (PartnershipFigures figures : comparison.partnerships()) {
+      for (CountedRow row : figures.listed(listed)) {
+        ReviewSummary review = row.review();
+        sheet.row(
+            figures.name(),
+            review.typeName(),
+            listed.label(),
+            figures.referenceOf(review),
+            review.received(),
+            row.day());
+      }
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package org.candour.application.reporting.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.time.Month;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.document.chart.Chart;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.Northshire;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The comparison's figures")
+class ComparisonTest {
+
+  private static final LocalDate TODAY = LocalDate.of(2026, 12, 1);
+  private static final Years STANDARD = years("", "").orElseThrow();
+  private static final Caller CALLER =
+      new Caller(
+          new TenantUser(Northshire.FIRST.partnership(), new PersonId("mo")),
+          "Mo",
+          List.of(),
+          Set.of(),
+          false,
+          true,
+          Northshire.FIRST);
+
+  /** Reviews that took this many days against a limit of 15, each with one overdue action. */
+  private static List<ReviewSummary> reviews(int count, int year, String outcome, int days) {
+    LocalDate received = LocalDate.of(year, 2, 1);
+    LocalDate decided = received.plusDays(days);
+    ActionSummary action =
+        new ActionSummary(
+            "a",
+            false,
+            Optional.empty(),
+            "police",
+            Optional.of(decided),
+            ActionSummary.Status.IN_PROGRESS,
+            Optional.empty(),
+            Optional.empty(),
+            received,
+            Optional.empty());
+    return Collections.nCopies(
+        count,
+        new ReviewSummary(
+            outcome,
+            "NS-" + year,
+            "review-1",
+            ReviewSummary.Kind.REVIEW,
+            "rapid",
+            "Rapid",
+            "kind",
+            received,
+            Optional.of(
+                new ReviewSummary.Decision(
+                    outcome, outcome, Set.of(outcome), Optional.of(decided))),
+            Optional.of(
+                new FirstLimit(
+                    received,
+                    received.plusDays(15),
+                    StatutoryClock.Unit.DAY,
+                    15,
+                    Optional.of(new FirstLimit.Met(decided, days)))),
+            Optional.of(received.plusDays(100)),
+            Optional.of(received.plusDays(120)),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(action)));
+  }
+
+  /** Only one review in 2024 had the second outcome. */
+  private static final List<ReviewSummary> ROWS =
+      Stream.of(
+              reviews(9, 2026, "none", 10),
+              reviews(6, 2025, "review", 20),
+              reviews(1, 2024, "review", 20))
+          .flatMap(List::stream)
+          .toList();
+
+  private static Optional<Years> years(String last, String count) {
+    return Years.parse(
+        last, count, ReportPeriod.containing(TODAY, Month.JANUARY, ReportPeriod.YEAR), TODAY);
+  }
+
+  private static PartnershipFigures figures(
+      List<ReviewSummary> rows, Years years, ReviewSummaries.Access access) {
+    ReviewSummaries summaries = new ReviewSummaries(TODAY, rows, row -> access);
+    return new PartnershipFigures(
+        CALLER, Figures.of(Northshire.FIRST, summaries, years.period()), summaries, false);
+  }
+
+  private static List<Chart> charts(Years years, PartnershipFigures... all) {
+    return new Comparison("kind", List.of(), years, TODAY, List.of(all)).charts();
+  }
+
+  @Test
+  void are_the_same_for_every_reader_however_small_while_access_limits_the_rows() {
+    Years year = years("2024", "").orElseThrow();
+    PartnershipFigures open = figures(ROWS, year, ReviewSummaries.Access.OPEN);
+    PartnershipFigures closed = figures(ROWS, year, ReviewSummaries.Access.CONFLICT);
+
+    assertThat(charts(year, closed)).isEqualTo(charts(year, open));
+    assertThat(charts(year, closed).get(1).rows().get(0)).endsWith("0", "1", "20", "15 days");
+    assertThat(closed.outcomes()).isEqualTo(Map.of("review", 1L));
+    assertThat(open.listed(Measure.LATE)).hasSize(1);
+    assertThat(closed.listed(Measure.LATE)).isEmpty();
+  }
+
+  @Test
+  void name_a_partnership_that_differs() {
+    assertThat(
+            charts(
+                STANDARD,
+                figures(ROWS, STANDARD, ReviewSummaries.Access.OPEN),
+                figures(reviews(10, 2026, "none", 10), STANDARD, ReviewSummaries.Access.OPEN)))
+        .map(Chart::headline)
+        .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
+        .anyMatch(headline -> headline.endsWith("missed its own limit in 7 of 16 referrals"))
+        .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 in all"));
+  }
+
+  @Test
+  void leave_empty_sections_out_of_the_paper() {
+    Years empty = years("2022", "").orElseThrow();
+    Comparison comparison =
+        new Comparison(
+            "kind",
+            List.of(),
+            empty,
+            TODAY,
+            List.of(figures(ROWS, empty, ReviewSummaries.Access.OPEN)));
+
+    assertThat(comparison.charts().get(0).headline())
+        .isEqualTo("There were no referrals or decisions");
+    assertThat(comparison.toPaper().passages()).noneMatch(Passage.Chapter.class::isInstance);
+  }
+
+  @Test
+  void cover_only_the_periods_offered() {
+    assertThat(years("2025-04", "2").map(Years::label)).contains("April 2024 to March 2026");
+    assertThat(
+            List.of(
+                years("2027", ""),
+                years("2020", ""),
+                years("2026-13", ""),
+                years("20", ""),
+                years("", "4")))
+        .allMatch(Optional::isEmpty);
+  }
+
+  @Test
+  void give_times_that_a_review_actually_took() {
+    Elapsed elapsed = new Elapsed(List.of(60L, 10L, 50L, 20L, 40L, 30L));
+
+    assertThat(elapsed.median()).contains(30L);
+    assertThat(elapsed.fourInFive()).contains(50L);
+  }
+}
