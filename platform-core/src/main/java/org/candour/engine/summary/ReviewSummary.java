@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
  * One review or matter, live or imported. All its text comes from the framework, except the
@@ -21,6 +22,7 @@ import org.candour.engine.progress.FirstLimit;
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed
  * @param furtherSubjects how many people its case is about, besides the first
+ * @param conduct its stages and concerns; empty if it is imported
  */
 public record ReviewSummary(
     String subject,
@@ -40,6 +42,7 @@ public record ReviewSummary(
     List<RecommendationSummary> recommendations,
     List<ActionSummary> actions,
     int furtherSubjects,
+    Optional<ReviewFigures> conduct,
     Route route) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
@@ -82,6 +85,7 @@ public record ReviewSummary(
         recommendations,
         actions,
         0,
+        Optional.empty(),
         Route.ORDINARY);
   }
 
@@ -204,6 +208,7 @@ public record ReviewSummary(
         recommendations,
         actions,
         furtherSubjects,
+        conduct,
         route);
   }
 
@@ -226,6 +231,7 @@ public record ReviewSummary(
         recommendations,
         others,
         furtherSubjects,
+        conduct,
         route);
   }
 
@@ -259,6 +265,7 @@ public record ReviewSummary(
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             furtherSubjects,
+            conduct.map(figures -> figures.asAt(day)),
             route.asAt(day)));
   }
 }

@@ -34,7 +34,7 @@ record BoardPaper(
   private static final int MAX_ACTIONS = 100;
 
   GeneratedPaper write() {
-    List<Total> totals = new FigureQuery(request).totals(figures, List.of(Measure.values()));
+    List<Total> totals = new FigureQuery(request).totals(figures, Measure.FOR_THE_BOARD);
     Quotations quotations = Quotations.forPaper(request, summaries);
     List<Passage> passages = new ArrayList<>();
     passages.add(

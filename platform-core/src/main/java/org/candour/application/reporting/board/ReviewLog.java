@@ -123,8 +123,7 @@ public record ReviewLog(
         all.size() - entries.size(),
         new FigureQuery(request)
             .totals(
-                Figures.of(request.caller().framework(), summaries, year),
-                List.of(Measure.values())));
+                Figures.of(request.caller().framework(), summaries, year), Measure.FOR_THE_BOARD));
   }
 
   private static String endorsement(RequestContext request, ReviewSummary review) {

@@ -1,12 +1,10 @@
 package org.candour.application.reporting.figures;
 
-import java.time.Month;
 import java.util.List;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
-import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 
@@ -21,26 +19,15 @@ public record FigureQuery(RequestContext request) {
 
   /** Returns the current year of the annual report. */
   public ReportPeriod currentYear() {
-    Month begins =
-        request.caller().framework().matterTypes().stream()
-            .flatMap(type -> PeriodReportTemplate.of(type).stream())
-            .map(PeriodReportTemplate::yearBegins)
-            .findFirst()
-            .orElse(Month.APRIL);
-    return ReportPeriod.containing(LondonTime.dayOf(request.now()), begins, ReportPeriod.YEAR);
+    return Figures.yearOf(request.caller().framework(), LondonTime.dayOf(request.now()));
   }
 
   public Figures thisYear() {
-    return thisYear(summaries().read());
+    return thisYear(summaries().readToCount(currentYear().first()));
   }
 
   private Figures thisYear(ReviewSummaries summaries) {
     return Figures.of(request.caller().framework(), summaries, currentYear());
-  }
-
-  /** Like {@link #thisYear()}, but cheaper, and not for the measures of actions. */
-  public Figures reviewsThisYear() {
-    return thisYear(summaries().readToCountReviews(currentYear().first()));
   }
 
   public List<CountedRow> overdueActions() {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.LoadedCase;
@@ -36,18 +35,12 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the summaries as they are today. */
   public ReviewSummaries read() {
-    return read(
-        repository().current(request.partnership()),
-        history().withoutText(request.partnership()),
-        row -> true);
+    return read(history().withoutText(request.partnership()));
   }
 
-  /** Returns the summaries of only the reviews and matters received between two days, inclusive. */
-  public ReviewSummaries readReceived(LocalDate first, LocalDate last) {
-    return read(
-        repository().changedSince(request.partnership(), first),
-        history().receivedBetween(request.partnership(), first, last),
-        row -> !row.received().isBefore(first) && !row.received().isAfter(last));
+  /** Leaves out imported reviews that no figure counts from this day on, which is faster. */
+  public ReviewSummaries readSince(LocalDate first) {
+    return read(history().activeSince(request.partnership(), first));
   }
 
   /**
@@ -61,11 +54,9 @@ public record ReviewSummaryQuery(RequestContext request) {
             .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
   }
 
-  /** Returns enough to count the reviews, but not the actions, of any period since a day. */
-  public ReviewSummaries readToCountReviews(LocalDate since) {
-    return toCount(
-        withRebuilt(repository().current(request.partnership())),
-        history().activeSince(request.partnership(), since));
+  /** Returns enough to count any period since a day, without working out who may open what. */
+  public ReviewSummaries readToCount(LocalDate since) {
+    return toCount(cases(), history().activeSince(request.partnership(), since));
   }
 
   /** Returns enough to count the actions that are overdue today, however many cases there are. */
@@ -92,17 +83,14 @@ public record ReviewSummaryQuery(RequestContext request) {
         row -> ReviewSummaries.Access.COUNTED);
   }
 
-  private ReviewSummaries read(
-      Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
-    Map<String, CaseSummary> cases = withRebuilt(stored);
+  private ReviewSummaries read(List<PastReview> imported) {
+    Map<String, CaseSummary> cases = cases();
     return new ReviewSummaries(
-        LondonTime.dayOf(request.now()),
-        rows(cases, imported).stream().filter(wanted).toList(),
-        access(cases, imported));
+        LondonTime.dayOf(request.now()), rows(cases, imported), access(cases, imported));
   }
 
-  private Map<String, CaseSummary> withRebuilt(Map<String, CaseSummary> stored) {
-    Map<String, CaseSummary> cases = new HashMap<>(stored);
+  private Map<String, CaseSummary> cases() {
+    Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
     cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
     return cases;
   }

@@ -79,7 +79,7 @@ record HomeQuery(
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings = ahead.until(end);
     FigureQuery query = new FigureQuery(request);
-    Optional<Figures> figures = chair ? Optional.of(query.reviewsThisYear()) : Optional.empty();
+    Optional<Figures> figures = chair ? Optional.of(query.thisYear()) : Optional.empty();
     return new HomeView(
         request.caller(),
         request.now(),

@@ -105,6 +105,7 @@ class TimelinessChartTest {
             List.of(),
             List.of(),
             2,
+            Optional.empty(),
             ReviewSummary.Route.ORDINARY);
 
     assertThat(chart(DUE, one, three).note())

@@ -3,6 +3,7 @@ package org.candour.web.reporting.board;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
@@ -70,7 +71,9 @@ public record BoardOverviewPage(
             ChartCard.of(
                 overview.topics().timeliness(),
                 Link.to("See the review log", base + "/overview/reviews" + query))),
-        overview.totals(),
+        overview.totals().stream()
+            .filter(total -> Measure.FOR_THE_BOARD.contains(total.measure()))
+            .toList(),
         overview.changes(),
         LondonTime.format(overview.asAt()),
         overview.coverage(),

@@ -23,9 +23,6 @@ public interface SummaryRepository {
   /** Returns the valid summaries by case id, without checking access. */
   Map<String, CaseSummary> current(PartnershipId partnership);
 
-  /** Like {@link #current}, but leaves out cases that last changed well before the day. */
-  Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day);
-
   /** Returns the cases with an open action that was due before a day, without checking access. */
   List<CaseAndSummary> withActionsDueBefore(PartnershipId partnership, LocalDate day);
 
