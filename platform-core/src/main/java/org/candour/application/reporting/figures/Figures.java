@@ -1,14 +1,17 @@
 package org.candour.application.reporting.figures;
 
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -27,6 +30,20 @@ public record Figures(
     return new Figures(new FullReviews(framework), period, atEnd.day(), atEnd.includingConflicts());
   }
 
+  /**
+   * Returns the reporting year that contains a day. It begins in April unless the policy's reports
+   * say otherwise.
+   */
+  public static ReportPeriod yearOf(Framework framework, LocalDate day) {
+    Month begins =
+        framework.matterTypes().stream()
+            .flatMap(type -> PeriodReportTemplate.of(type).stream())
+            .map(PeriodReportTemplate::yearBegins)
+            .findFirst()
+            .orElse(Month.APRIL);
+    return ReportPeriod.containing(day, begins, ReportPeriod.YEAR);
+  }
+
   /** Returns the figures for some of the records, such as those of one type. */
   public Figures only(Predicate<ReviewSummary> wanted) {
     return new Figures(fullReviews, period, day, records.stream().filter(wanted).toList());
@@ -39,16 +56,26 @@ public record Figures(
   /** Returns what a measure counts. */
   public List<CountedRow> rows(Measure measure) {
     return switch (measure) {
-      case REFERRALS -> dated(review -> Optional.of(review.received()));
-      case CLOSED -> dated(ReviewSummary::ended);
-      case OPEN -> atEnd(ReviewSummary::isRunning);
+      case REFERRALS -> referrals().dated(review -> Optional.of(review.received()));
+      case CLOSED -> notHandedOver().dated(ReviewSummary::ended);
+      case OPEN -> notHandedOver().atEnd(ReviewSummary::isRunning);
       case DECISIONS ->
-          dated(review -> review.decision().map(made -> made.day().orElse(review.received())));
-      case ON_TIME -> dated(Figures::limitMetOn);
-      case LATE -> dated(this::limitMissedOn);
-      case REVIEWS_UNDER_WAY -> full().atEnd(review -> FullReviews.concluded(review).isEmpty());
+          referrals()
+              .dated(review -> review.decision().map(made -> made.day().orElse(review.received())));
+      case ON_TIME -> referrals().dated(Figures::limitMetOn);
+      case LATE -> referrals().dated(this::limitMissedOn);
+      case REVIEWS_UNDER_WAY -> full().atEnd(FullReviews::isUnderWay);
       case REVIEWS_CONCLUDED -> full().dated(FullReviews::concluded);
       case REVIEWS_PUBLISHED -> full().dated(ReviewSummary::published);
+      case DEADLINE_MISSED -> arising(Concern.LATE);
+      case DEADLINE_OVERDUE -> outstanding(Concern.OVERDUE);
+      case INQUORATE -> arising(Concern.INQUORATE);
+      case DISSENT -> arising(Concern.DISSENT);
+      case OVERRIDDEN -> arising(Concern.OVERRIDDEN);
+      case EXTENDED -> arising(Concern.EXTENDED);
+      case UNANSWERED -> outstanding(Concern.UNANSWERED);
+      case ACTIONS_ON_TIME -> completed(true);
+      case ACTIONS_LATE -> completed(false);
       case ACTIONS_COMPLETED -> actions().completed();
       case ACTIONS_OPEN -> actions().inProgress();
       case ACTIONS_OVERDUE -> actions().overdue();
@@ -69,9 +96,16 @@ public record Figures(
   }
 
   private Figures full() {
-    return only(
-        review ->
-            fullReviews.isStatutory(review) || fullReviews.isStatutoryOrDiscretionary(review));
+    return only(fullReviews::isStatutoryOrDiscretionary);
+  }
+
+  /** A follow-on review is part of the referral that led to it. */
+  private Figures referrals() {
+    return only(review -> !review.route().followsOn());
+  }
+
+  private Figures notHandedOver() {
+    return only(review -> review.route().handedOver().isEmpty());
   }
 
   private static Optional<LocalDate> limitMetOn(ReviewSummary review) {
@@ -82,13 +116,41 @@ public record Figures(
         .map(FirstLimit.Met::day);
   }
 
-  /** A limit is missed once, on the day after it, however much later the work is done. */
+  /**
+   * A limit is missed once, on the day after it or on a later referral, however much later the work
+   * is done.
+   */
   private Optional<LocalDate> limitMissedOn(ReviewSummary review) {
     return review
         .limit()
         .filter(
-            limit -> !limit.onTime().orElse(true) || (review.isRunning() && limit.isOverdue(day)))
-        .map(limit -> limit.due().plusDays(1));
+            limit -> !limit.onTime().orElse(true) || limit.isOverdue(review.ended().orElse(day)))
+        .map(
+            limit ->
+                limit.due().isBefore(review.received())
+                    ? review.received()
+                    : limit.due().plusDays(1));
+  }
+
+  private List<CountedRow> arising(Concern concern) {
+    return dated(
+        review ->
+            review
+                .conduct()
+                .flatMap(
+                    conduct ->
+                        conduct.daysOf(concern).stream().filter(period::contains).findFirst()));
+  }
+
+  private List<CountedRow> outstanding(Concern concern) {
+    return atEnd(
+        review -> review.conduct().filter(conduct -> conduct.count(concern) > 0).isPresent());
+  }
+
+  private List<CountedRow> completed(boolean onTime) {
+    return CountedRow.matching(
+        actions().completed(),
+        row -> row.action().flatMap(ActionSummary::onTime).equals(Optional.of(onTime)));
   }
 
   private List<CountedRow> atEnd(Predicate<ReviewSummary> state) {
