@@ -1,5 +1,10 @@
 package org.candour.application.reporting.figures;
 
+import java.util.List;
+import java.util.Locale;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
+
 /**
  * Something that the service counts, with the sentence that explains it beside the figure. {@link
  * Figures} does the counting. The constants' names are API codes.
@@ -20,6 +25,28 @@ public enum Measure {
   REVIEWS_CONCLUDED(
       "Reviews concluded", "A full review concludes on the day that its report is signed off."),
   REVIEWS_PUBLISHED("Reviews published", "Full reviews count on the day that they were published."),
+  DEADLINE_MISSED(
+      "Deadlines missed",
+      "Referrals with a deadline that passed in the period, for work that was then done late or not at all."),
+  DEADLINE_OVERDUE(
+      "Deadlines currently overdue",
+      "Referrals with a deadline that had passed by the end of the period, for work that is still owed."),
+  INQUORATE(
+      "Decisions at inquorate meetings",
+      "Referrals on which an inquorate meeting tried to decide in the period."),
+  DISSENT(
+      "Dissent and disagreements",
+      "Referrals with a vote against a decision, or a disagreement raised, in the period."),
+  OVERRIDDEN(
+      "Departures from procedure",
+      "Referrals in which a rule was set aside, with a reason, in the period."),
+  EXTENDED("Deadlines extended", "Referrals that were given more time in the period."),
+  UNANSWERED(
+      "Challenges awaiting a response",
+      "Referrals received by the end of the period that now have an unanswered challenge or a decision sent back."),
+  ACTIONS_ON_TIME(
+      "Completed on time", "Actions completed in the period, on or before their due date."),
+  ACTIONS_LATE("Completed late", "Actions completed in the period, after their due date."),
   ACTIONS_COMPLETED(
       "Completed", "Actions count as completed on the day that their owner reported them done."),
   ACTIONS_OPEN(
@@ -31,6 +58,27 @@ public enum Measure {
       "Impact checked",
       "Completed actions count by the latest check of their impact in the period.");
 
+  /** Stands in for figures that would tell a scrutineer the outcome of a case in a blind sample. */
+  public static final String HIDDEN_WHILE_BLIND =
+      "Figures about outcomes are hidden until you have revealed every case in your blind sample.";
+
+  /** The measures that a board's pages and papers list. The rest are for scrutiny. */
+  public static final List<Measure> FOR_THE_BOARD =
+      List.of(
+          REFERRALS,
+          DECISIONS,
+          ON_TIME,
+          LATE,
+          CLOSED,
+          OPEN,
+          REVIEWS_UNDER_WAY,
+          REVIEWS_CONCLUDED,
+          REVIEWS_PUBLISHED,
+          ACTIONS_COMPLETED,
+          ACTIONS_OPEN,
+          ACTIONS_OVERDUE,
+          IMPACT_CHECKED);
+
   private final String label;
   private final String definition;
 
@@ -39,11 +87,43 @@ public enum Measure {
     this.definition = definition;
   }
 
+  /** Returns the measure of the referrals that have a concern. */
+  public static Measure of(Concern concern) {
+    return switch (concern) {
+      case LATE -> DEADLINE_MISSED;
+      case OVERDUE -> DEADLINE_OVERDUE;
+      case INQUORATE -> INQUORATE;
+      case DISSENT -> DISSENT;
+      case OVERRIDDEN -> OVERRIDDEN;
+      case EXTENDED -> EXTENDED;
+      case UNANSWERED -> UNANSWERED;
+    };
+  }
+
   public String label() {
     return label;
   }
 
+  /** Returns a label that can stand among those of every other measure. */
+  public String fullLabel() {
+    return switch (this) {
+      case CLOSED, OPEN, ON_TIME, LATE -> "Referrals " + Sentence.uncapitalise(label);
+      case ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+          "Actions " + Sentence.uncapitalise(label);
+      default -> label;
+    };
+  }
+
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
   public String definition() {
     return definition;
+  }
+
+  /** Whether a referral is counted only if it had a certain outcome. */
+  public boolean revealsOutcome() {
+    return this == REVIEWS_UNDER_WAY || this == REVIEWS_CONCLUDED || this == REVIEWS_PUBLISHED;
   }
 }

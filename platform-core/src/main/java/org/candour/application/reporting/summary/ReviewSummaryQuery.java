@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -35,26 +35,71 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the summaries as they are today. */
   public ReviewSummaries read() {
-    return read(
-        repository().current(request.partnership()),
-        history().withoutText(request.partnership()),
-        row -> true);
+    return read(history().withoutText(request.partnership()));
   }
 
-  /** Returns the summaries of only the reviews and matters received between two days, inclusive. */
-  public ReviewSummaries readReceived(LocalDate first, LocalDate last) {
-    return read(
-        repository().changedSince(request.partnership(), first),
-        history().receivedBetween(request.partnership(), first, last),
-        row -> !row.received().isBefore(first) && !row.received().isAfter(last));
+  /** Leaves out imported reviews that no figure counts from this day on, which is faster. */
+  public ReviewSummaries readSince(LocalDate first) {
+    return read(history().activeSince(request.partnership(), first));
   }
 
-  private ReviewSummaries read(
-      Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
-    Map<String, CaseSummary> cases = new HashMap<>(stored);
-    cases.putAll(
-        new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
-            .rebuild("", Integer.MAX_VALUE));
+  /**
+   * Whether the caller has yet to reveal a case in a blind sample. Totals include that case, so
+   * show them no breakdown by outcome and no count of full reviews: they could subtract the rest.
+   */
+  public boolean isAuditingBlind() {
+    return request.caller().scrutinises()
+        && request.tx().parties().casesExcluding(request.partnership(), request.person()).stream()
+            .map(id -> request.data().cases().load(id, request.now()).caseFile())
+            .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
+  }
+
+  /** Returns enough to count any period since a day, without working out who may open what. */
+  public ReviewSummaries readToCount(LocalDate since) {
+    return toCount(cases(), history().activeSince(request.partnership(), since));
+  }
+
+  /** Returns enough to count the actions that are overdue today, however many cases there are. */
+  public ReviewSummaries readToCountOverdueActions() {
+    LocalDate today = LondonTime.dayOf(request.now());
+    Map<String, CaseSummary> cases = new HashMap<>();
+    List<CaseRow> outdated = new ArrayList<>();
+    for (SummaryRepository.CaseAndSummary found :
+        repository().withActionsDueBefore(request.partnership(), today)) {
+      found
+          .summary()
+          .ifPresentOrElse(
+              summary -> cases.put(found.inCase().id(), summary),
+              () -> outdated.add(found.inCase()));
+    }
+    cases.putAll(projector().rebuild(outdated));
+    return toCount(cases, history().withActionsDueBefore(request.partnership(), today));
+  }
+
+  private ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
+    return new ReviewSummaries(
+        LondonTime.dayOf(request.now()),
+        rows(cases, imported),
+        row -> ReviewSummaries.Access.COUNTED);
+  }
+
+  private ReviewSummaries read(List<PastReview> imported) {
+    Map<String, CaseSummary> cases = cases();
+    return new ReviewSummaries(
+        LondonTime.dayOf(request.now()), rows(cases, imported), access(cases, imported));
+  }
+
+  private Map<String, CaseSummary> cases() {
+    Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
+    cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
+    return cases;
+  }
+
+  private SummaryProjector projector() {
+    return new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now());
+  }
+
+  private List<ReviewSummary> rows(Map<String, CaseSummary> cases, List<PastReview> imported) {
     List<ReviewSummary> rows = new ArrayList<>();
     cases.values().forEach(summary -> rows.addAll(summary.reviews()));
     PastReviewSummariser past = new PastReviewSummariser(request.data());
@@ -63,8 +108,7 @@ public record ReviewSummaryQuery(RequestContext request) {
         imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
     rows.replaceAll(tracked::remainder);
     rows.addAll(pastRows);
-    rows.removeIf(wanted.negate());
-    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases, imported));
+    return rows;
   }
 
   private Function<ReviewSummary, ReviewSummaries.Access> access(
