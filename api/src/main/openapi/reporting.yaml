@@ -301,7 +301,7 @@ paths:
     get:
       operationId: getPeriodReportWord
       tags: [matters]
-      summary: Download a report in Word, with small numbers withheld
+      summary: Download a report in Word, with small counts of people withheld
       responses:
         "200":
           description: The file, as a download.
@@ -317,7 +317,7 @@ paths:
     get:
       operationId: getPeriodReportPdf
       tags: [matters]
-      summary: Download a report as a tagged PDF, with small numbers withheld
+      summary: Download a report as a tagged PDF, with small counts of people withheld
       responses:
         "200":
           description: The file, as a download.
@@ -629,6 +629,7 @@ components:
       x-record: org.candour.api.reporting.periodreports.PeriodReportResponse
       properties:
         reference: { description: "That of its matter, once it is started." }
+        brief: { description: "The opening summary. Its headline is the lead, and each line is a key figure." }
         differences: { description: "How the records have come to differ from the frozen tables." }
     PeriodReportSection:
       x-record: org.candour.api.reporting.periodreports.PeriodReportResponse$SectionResponse
@@ -636,6 +637,8 @@ components:
         gaps: { description: "What it cannot yet evidence." }
     PeriodReportTable:
       x-record: org.candour.api.reporting.periodreports.PeriodReportResponse$TableResponse
+      properties:
+        headline: { description: "The sentence that states its finding." }
     PeriodReportLine:
       x-record: org.candour.api.reporting.periodreports.PeriodReportResponse$LineResponse
       properties:

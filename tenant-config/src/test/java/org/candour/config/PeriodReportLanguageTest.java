@@ -28,12 +28,13 @@ class PeriodReportLanguageTest {
       delimiter = '|',
       value = {
         "counts: adult-review | counts: [adult-review, rapid-review] | the difference could reveal one person",
-        "document: period-report\\n      counts: adult-review | document: minutes | document in a task",
+        "document: period-report | document: minutes | document in a task",
         "shows: attendance | counts answers to: title | question with a list of answers",
+        "part: work | part: elsewhere | part of this report called",
         "shows: attendance | registers: rapid-review | type of partnership business"
       })
   void refuses(String original, String changed, String message) {
-    String text = TEMPLATE.replace(original.replace("\\n", "\n"), changed);
+    String text = TEMPLATE.replace(original, changed);
 
     assertThat(new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).frameworkErrors())
         .anyMatch(error -> error.message().contains(message));

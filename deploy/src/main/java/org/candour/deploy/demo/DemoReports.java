@@ -52,8 +52,7 @@ public class DemoReports {
   /** Throws if anything is refused. */
   void seed(PartnershipId partnership) {
     JsonNode data = DemoDataFiles.read("reports");
-    List<String> refused =
-        seeder.runScripts(partnership, data.path("records").path(partnership.value()));
+    JsonNode scripts = data.path("records").path(partnership.value()); List<String> refused = scripts.isEmpty() ? List.of() : seeder.runScripts(partnership, scripts);
     if (!refused.isEmpty()) {
       throw new IllegalStateException(String.join(" ", refused));
     }
@@ -105,7 +104,7 @@ public class DemoReports {
   }
 
   private void execute(TenantUser user, ReportKey key, PeriodReportCommand command) {
-    DemoScriptRunner.requireSuccess(reports.execute(user, key, command, CommandOptions.now()));
+    DemoScriptRunner.requireSuccess(reports.save(user, key, command, CommandOptions.now()));
   }
 
   private void write(TenantUser user, ReportKey key, String section, JsonNode texts) {

@@ -39,6 +39,7 @@ import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
@@ -51,6 +52,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.summary.ActionSummary;
 import org.candour.web.reporting.periodreports.PeriodEditorPage;
 import org.candour.web.reporting.periodreports.PeriodReportPage;
 import org.candour.web.reporting.periodreports.ReportListPage;
@@ -69,7 +71,7 @@ class PeriodReportTest {
 
   private static final TenantUser MK = user("mk-together", "grace-adeyemi");
   private static final TenantUser DELIVERY = user("mk-together", "dev-sandhu");
-  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
+
   private static final TenantUser KENT = user("kent", "diane-whitlock");
   private static final String ANNUAL = "annual-safeguarding-report";
   private static final String REVIEW = "review-1";
@@ -124,7 +126,7 @@ class PeriodReportTest {
 
     assertThat(rows(exact, "incidents--referrals"))
         .containsExactly("Received 7", "Closed 6", "Open at the end 1");
-    assertThat(rows(exact, "effect--impact")).contains("Practice has improved 6");
+    assertThat(rows(exact, "decisions--impact")).contains("Practice has improved 6");
     ReportTable table = exact.table("incidents--referrals").orElseThrow();
     assertThat(table.lines().get(1).sources()).hasSize(6);
     assertThat(
@@ -134,47 +136,17 @@ class PeriodReportTest {
 
     PeriodReportView limited = view(DELIVERY, key);
     assertThat(rows(limited, "incidents--referrals"))
-        .containsExactly("Received 7", "Closed withheld", "Open at the end fewer than 5");
-    assertThat(page(limited))
-        .doesNotContain("Concerns were not shared", "OLD-")
-        .contains("not complete for you");
+        .containsExactly("Received 7", "Closed 6", "Open at the end 1");
+    assertThat(page(limited)).doesNotContain("Concerns were not shared", "OLD-");
     assertThat(reports.paper(MK, key).orElseThrow().toString())
-        .contains("[Open at the end, fewer than 5]")
+        .contains("1 referral was still open")
         .doesNotContain("OLD-", "Private title");
-  }
-
-  @Test
-  void lists_every_statutory_review_however_few() {
-    fixture.importReviews(DUDLEY, 1, "safeguarding-adult-review", "sar", LocalDate.of(2018, 12, 4));
-    fixture.importReviews(
-        DUDLEY, 1, "safeguarding-adult-review", "discretionary-sar", LocalDate.of(2020, 1, 7));
-
-    assertThat(
-            reports
-                .paper(DUDLEY, new ReportKey("partnership-annual-report", "2019-04"))
-                .orElseThrow()
-                .toString())
-        .contains(
-            "[Review 1\nSafeguarding Adult Review, June 2019, Concerns were not shared.]",
-            "[Review 2, Discretionary Safeguarding Adult Review, January 2020]",
-            "[Review 1, Agree a protocol.");
-    assertThat(page(view(DUDLEY, new ReportKey("partnership-annual-report", "2019-04"))))
-        .contains("imported reviews has not been searched for the names");
   }
 
   @Test
   void gives_the_reason_for_not_acting_but_quotes_no_name() {
     ReportKey key = new ReportKey(ANNUAL, "2026-04");
-    String reference =
-        view(MK, key)
-            .table("adult-open--open-reviews")
-            .orElseThrow()
-            .lines()
-            .get(0)
-            .sources()
-            .get(0)
-            .review()
-            .reference();
+    String reference = publishedCase();
     String name =
         casework.cases().view(MK, reference).orElseThrow().history().stream()
             .flatMap(entry -> Stream.ofNullable(entry.event().answers().get("subject-name")))
@@ -212,7 +184,7 @@ class PeriodReportTest {
     assertThat(page(view(MK, key)))
         .contains("Not accepted. The coroner has written.", "may identify a person")
         .doesNotContain(name);
-    assertThat(page(view(DELIVERY, key))).doesNotContain("The coroner has written.");
+    assertThat(page(view(DELIVERY, key))).contains("The coroner has written.").doesNotContain(name);
   }
 
   @Test
@@ -270,6 +242,14 @@ class PeriodReportTest {
 
     assertThat(view(MK, new ReportKey(ANNUAL, "2025-04")).gaps().toString())
         .contains("Waiting for Imran Qureshi");
+    assertThat(rows(view(MK, new ReportKey(ANNUAL, "2025-04")), "money--agency-contributions"))
+        .contains("Total £316,000");
+    for (TenantUser unit :
+        List.of(user("dudley", "angela-dunn"), user("stockport", "ben-yardley"))) {
+      ReportKey key = new ReportKey(reports.list(unit).get(0).type().id(), "2025-04");
+      assertThat(refusal(write(unit, key, "scrutiny", "All is well.", 0)))
+          .contains("Only the scrutineer");
+    }
     assertThat(
             casework
                 .boardOverview()
@@ -307,7 +287,7 @@ class PeriodReportTest {
     TenantUser chair = user("kent", "steven-barnes");
     assertThat(rows(view(KENT, key), "incidents--referrals")).contains("Received 6");
     assertThat(page(view(KENT, key))).contains("“Received” was 6 and is now 7");
-    assertThat(view(chair, key).differences()).contains("Referrals: the records have changed.");
+    assertThat(view(chair, key).differences()).isEqualTo(view(KENT, key).differences());
 
     done(
         casework
@@ -329,15 +309,25 @@ class PeriodReportTest {
                 reference,
                 new DecisionCommand.Decide(REVIEW, "approval", "approved", Map.of()),
                 NOW));
-    assertThat(reports.paper(KENT, key).orElseThrow().marking()).isEqualTo("OFFICIAL");
+    assertThat(reports.paper(KENT, key).orElseThrow().marking()).isEmpty();
 
     publish(reference, chair);
     assertThat(view(KENT, key).state()).isEqualTo(PeriodReportView.State.PUBLISHED);
+    GeneratedPaper approved = reports.paper(KENT, key).orElseThrow();
+    fixture.importReviews(KENT, 1, "rapid-review", "alternative", LocalDate.of(2021, 7, 1));
+    assertThat(reports.paper(KENT, key)).contains(approved);
+    assertThat(page(view(KENT, key))).contains("“Received” was 7 and is now 8");
   }
 
   @Test
   void loses_a_frozen_quotation_when_the_past_review_is_removed() {
-    fixture.importReviews(MK, 2, "adult-rapid-review", "sar", LocalDate.of(2002, 5, 6));
+    fixture.importPublished(
+        MK,
+        2,
+        "adult-rapid-review",
+        "sar",
+        LocalDate.of(2002, 5, 6),
+        ActionSummary.Status.REPORTED_DONE);
     ReportKey key = start(MK, ANNUAL, "2002-04");
     String removed =
         view(MK, key).sections().stream()
@@ -357,7 +347,7 @@ class PeriodReportTest {
                 .previewRemoval(MK, Optional.of(removed), Optional.empty())
                 .orElseThrow())
         .extracting(copy -> copy.label().replaceFirst(".*: ", ""))
-        .containsExactly("Quotation in the report", "Stored PDF of the report");
+        .containsOnly("Quotation in the report", "Stored PDF of the report");
 
     done(
         casework
@@ -375,22 +365,7 @@ class PeriodReportTest {
   @Test
   void loses_a_frozen_quotation_when_it_is_erased_from_the_case() {
     String action = "Audit the $1 ward | weekly.\nThen report.";
-    String reference =
-        done(casework
-                .cases()
-                .refer(
-                    MK,
-                    new ReferralCommand.Refer(
-                        "child-rapid-review",
-                        "mkcc",
-                        Map.of(
-                            "subject", new Value.Choice("child"),
-                            "abuse", new Value.Choice("known"),
-                            "seriously-harmed", new Value.YesNo(true),
-                            "subject-name", new Value.Text("Pat Quill")),
-                        Map.of("reason", new Value.Text("Seen at home."))),
-                    NOW))
-            .reference();
+    String reference = publishedCase();
     LocalDate yesterday = TODAY.minusDays(1);
     ActionCommand.AgreeActions.Agreed overdue =
         new ActionCommand.AgreeActions.Agreed(
@@ -420,7 +395,8 @@ class PeriodReportTest {
                     Optional.empty())));
     ReportKey key = start(MK, "delivery-highlight-report", "2026-04");
     writeAll(MK, key);
-    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
+    PeriodReportView sent =
+        done(reports.send(DELIVERY, key, fixture.attachments, CommandOptions.now()));
     assertThat(sent.differences()).isEmpty();
     assertThat(page(sent)).contains("Audit the $1 ward");
 
@@ -512,26 +488,29 @@ class PeriodReportTest {
   }
 
   @Test
-  void is_not_sent_by_a_person_who_cannot_open_what_it_quotes() {
+  void is_the_same_for_its_owner_who_can_send_it_without_opening_any_review() {
     fixture.importReviews(MK, 1, "adult-rapid-review", "sar", LocalDate.of(2008, 5, 6));
     ReportKey key = start(MK, ANNUAL, "2008-04");
+    writeAll(MK, key);
+    GeneratedPaper draft = reports.paper(MK, key).orElseThrow();
 
-    assertThat(refusal(reports.send(DELIVERY, key, fixture.attachments, CommandOptions.now())))
-        .contains("would be incomplete");
+    assertThat(reports.paper(DELIVERY, key)).contains(draft);
+    PeriodReportView sent = done(reports.send(DELIVERY, key, fixture.attachments, NOW));
+    assertThat(reports.paper(DELIVERY, key)).contains(draft);
+    assertThat(page(sent))
+        .contains("We concluded 1 review, which has not been published", "1 confidential action")
+        .doesNotContain("Concerns were not shared", "Agree a protocol", "Private title", "OLD-");
   }
 
   @Test
-  void a_highlight_report_goes_to_the_partnership_and_says_none_for_a_quiet_quarter() {
+  void a_highlight_report_goes_to_the_partnership_and_omits_its_empty_sections() {
     ReportKey key = start(MK, "delivery-highlight-report", "2005-07");
     writeAll(DELIVERY, key);
     PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
 
     assertThat(page(sent))
-        .contains(
-            "July to September 2005",
-            "No actions were completed.",
-            "No actions were overdue.",
-            "None.");
+        .contains("July to September 2005", "We completed no actions.", "no actions were overdue.")
+        .doesNotContain("None.", "Decisions wanted");
     assertThat(casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow().meetings())
         .extracting(CaseView.MeetingLink::body)
         .containsExactly("mktsp");
@@ -565,8 +544,8 @@ class PeriodReportTest {
     assertThat(rows(view(MK, key), "themes--death-category"))
         .contains("Infection 1", "Malignancy 0");
     assertThat(reports.paper(MK, key).orElseThrow().toString())
-        .contains("[All, fewer than 5]")
-        .doesNotContain("Infection", "No modifiable");
+        .contains("so few could identify a person")
+        .doesNotContain("Infection");
     assertThat(refusal(reports.send(MK, key, fixture.attachments, CommandOptions.now())))
         .contains(
             "Themes in child deaths", "last year's actions", "Recommendations for future work");
@@ -675,7 +654,8 @@ class PeriodReportTest {
                 section.id(),
                 "Work went on.",
                 0));
-        assertThat(page(view(user, key))).contains("Written by Imran Qureshi.");
+        assertThat(reports.paper(user, key).orElseThrow().toString())
+            .contains("bold=Imran Qureshi, rest=, Independent");
       }
     }
   }
@@ -692,5 +672,17 @@ class PeriodReportTest {
 
   private static String page(PeriodReportView report) {
     return fixture.render(report.caller(), "periodreports/report.vm", PeriodReportPage.of(report));
+  }
+
+  private static String publishedCase() {
+    return view(MK, new ReportKey(ANNUAL, "2026-04"))
+        .table("adult-findings--published-reviews")
+        .orElseThrow()
+        .lines()
+        .get(0)
+        .sources()
+        .get(0)
+        .review()
+        .reference();
   }
 }

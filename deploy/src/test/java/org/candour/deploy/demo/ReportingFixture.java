@@ -74,6 +74,28 @@ final class ReportingFixture implements AutoCloseable {
       String outcome,
       LocalDate received,
       ActionSummary.Status status) {
+    save(unit, count, type, outcome, received, status, false);
+  }
+
+  /** The same, published as “Maple” 7 months after the referral. */
+  void importPublished(
+      TenantUser unit,
+      int count,
+      String type,
+      String outcome,
+      LocalDate received,
+      ActionSummary.Status status) {
+    save(unit, count, type, outcome, received, status, true);
+  }
+
+  private void save(
+      TenantUser unit,
+      int count,
+      String type,
+      String outcome,
+      LocalDate received,
+      ActionSummary.Status status,
+      boolean published) {
     List<PastReview> reviews = new ArrayList<>();
     Optional<LocalDate> signedOff = Optional.of(received.plusMonths(6));
     Optional<LocalDate> done = Optional.of(received.plusMonths(7));
@@ -114,14 +136,14 @@ final class ReportingFixture implements AutoCloseable {
               id,
               "OLD-" + imported,
               type,
-              "Private title",
+              published ? "Maple" : "Private title",
               outcome,
               new PastReview.Dates(
                   received,
                   Optional.of(received.plusDays(7)),
                   Optional.empty(),
                   signedOff,
-                  Optional.empty(),
+                  done.filter(day -> published),
                   done),
               List.of(),
               "",

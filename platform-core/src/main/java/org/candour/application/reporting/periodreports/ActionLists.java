@@ -2,18 +2,16 @@ package org.candour.application.reporting.periodreports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.summary.ActionSummary;
@@ -88,7 +86,7 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     if (rows.isEmpty()) {
       table.ifEmpty(headline + ".");
     }
-    Map<List<String>, List<CountedRow>> unquoted = new LinkedHashMap<>();
+    List<CountedRow> unquoted = new ArrayList<>();
     for (CountedRow row : rows.stream().sorted(Comparator.comparing(CountedRow::day)).toList()) {
       Optional<String> text = quote(row);
       if (text.isPresent()) {
@@ -100,31 +98,24 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             draft.owner(row),
             detail.apply(row));
       } else {
-        unquoted
-            .computeIfAbsent(
-                List.of(row.review().typeName(), draft.owner(row), detail.apply(row)),
-                key -> new ArrayList<>())
-            .add(row);
+        unquoted.add(row);
       }
     }
-    int left = rows.size() - table.size();
-    if (left > 0 && draft.isPublic()) {
+    draft
+        .byOwner(unquoted)
+        .forEach(
+            (owner, group) ->
+                table.line(
+                    group,
+                    Plural.count(group.size(), "confidential action"),
+                    "Not published",
+                    owner,
+                    group.stream().map(detail).distinct().collect(Collectors.joining(", "))));
+    if (!unquoted.isEmpty()) {
       draft.gap(
           section,
           "Actions from unpublished work are counted but not quoted. Summarise them in the section’s text.");
-      table.note(
-          Sentence.capitalise(Headlines.share(left, rows.size(), "action"))
-              + Plural.choose(left, " is", " are")
-              + " not listed, because the wording has not been cleared for publication.");
-    } else {
-      unquoted.forEach(
-          (cells, group) ->
-              table.line(
-                  group,
-                  Plural.count(group.size(), "confidential action"),
-                  cells.get(0),
-                  cells.get(1),
-                  cells.get(2)));
+      table.note("An action’s wording is confidential until it is cleared for publication.");
     }
     return table.list(headline, ReportTable.Layout.STANDARD);
   }

@@ -75,7 +75,9 @@ final class FrozenTables {
         "headline",
         new Value.Text(table.headline()),
         "layout",
-        new Value.Text(table.layout().name()));
+        new Value.Text(table.layout().name()),
+        "emphasised",
+        new Value.Text(String.valueOf(table.emphasised())));
   }
 
   /** A line of a list is about one record. */
@@ -127,7 +129,7 @@ final class FrozenTables {
     return read(entry.event().answers());
   }
 
-  private static List<ReportTable> read(Map<String, Value> answers) {
+  static List<ReportTable> read(Map<String, Value> answers) {
     Value stored = answers.get(ReportFiguresFrozen.TABLES);
     if (stored == null || !(stored.open() instanceof Value.Rows tables)) {
       return List.of();
@@ -156,7 +158,8 @@ final class FrozenTables {
               part.apply("headline"),
               parts.containsKey("layout")
                   ? ReportTable.Layout.valueOf(part.apply("layout"))
-                  : ReportTable.Layout.STANDARD));
+                  : ReportTable.Layout.STANDARD,
+              (int) ReportTable.number(part.apply("emphasised")).orElse(0)));
     }
     return all;
   }

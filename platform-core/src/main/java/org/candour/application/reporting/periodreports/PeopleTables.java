@@ -57,6 +57,7 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
         .sorted(Comparator.comparingInt(theme -> -theme.getValue().size()))
         .limit(MAX_THEMES)
         .forEach(theme -> table.count(theme.getKey().name(), theme.getValue()));
+    table.emphasising(Headlines.leadingTheme(themes).isPresent() ? 1 : 0);
     boolean practiceOnly = withheld && themes.keySet().stream().noneMatch(Theme::describesPeople);
     return table.chart(
         Headlines.leadingTheme(themes)

@@ -78,7 +78,7 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
             report.isByScrutineer(section) && !section.text().isEmpty()
                 ? List.of(new Passage.Panel("", "", text))
                 : text);
-    section.tables().forEach(table -> passages.addAll(TablePassages.of(table)));
+    passages.addAll(TablePassages.of(section.tables()));
     String name = section.template().name();
     if (passages.isEmpty() || name.equals(chapter)) {
       return passages;

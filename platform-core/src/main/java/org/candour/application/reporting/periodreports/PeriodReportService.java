@@ -198,6 +198,20 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   /** Saving a section that a colleague has saved in the meantime gives {@link Outcome.Changed}. */
   public Outcome<PeriodReportView> execute(
       TenantUser user, ReportKey key, PeriodReportCommand command, CommandOptions options) {
+    return execute(
+        user,
+        key,
+        command,
+        options,
+        report -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
+  }
+
+  private <T> Outcome<T> execute(
+      TenantUser user,
+      ReportKey key,
+      PeriodReportCommand command,
+      CommandOptions options,
+      Function<LocatedReport, T> result) {
     Optional<String> reference =
         queries.find(
             user,
@@ -211,26 +225,37 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         command,
         options,
         reference,
-        context -> write(context, key, command),
-        replyKey -> view(user, key));
+        context -> write(context, key, command, result),
+        replyKey -> read(user, key, result));
   }
 
-  private static CommandRunner.Written<PeriodReportView> write(
-      CommandContext context, ReportKey key, PeriodReportCommand command) {
+  /** Runs a command without drafting the tables afterwards, which is most of the cost. */
+  public Outcome<Summary> save(
+      TenantUser user, ReportKey key, PeriodReportCommand command, CommandOptions options) {
+    return execute(user, key, command, options, PeriodReportService::summary);
+  }
+
+  private static <T> CommandRunner.Written<T> write(
+      CommandContext context,
+      ReportKey key,
+      PeriodReportCommand command,
+      Function<LocatedReport, T> result) {
     LocatedReport report = require(context.request(), key);
     LocatedReport.Matter matter = started(report);
-    Optional<JournalEvent> event = eventFor(report, matter.status(), command);
+    Optional<JournalEvent> event = eventFor(report, matter.status(), command, result);
     if (event.isPresent()) {
       new CaseCommandHandler(context)
           .append(matter.row(), matter.loaded().journal(), List.of(event.get()));
     }
-    PeriodReportView after =
-        new PeriodReportViewBuilder(require(context.request(), key)).view(DraftPurpose.READER);
+    T after = result.apply(require(context.request(), key));
     return new CommandRunner.Written<>(after, matter.row().reference());
   }
 
   private static Optional<JournalEvent> eventFor(
-      LocatedReport report, PeriodReportStatus status, PeriodReportCommand command) {
+      LocatedReport report,
+      PeriodReportStatus status,
+      PeriodReportCommand command,
+      Function<LocatedReport, ?> current) {
     String review = status.matter().review();
     if (command instanceof PeriodReportCommand.RequestSection request) {
       return Optional.of(
@@ -246,9 +271,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         return Optional.empty();
       }
       SectionedDocument.requireRevision(
-          status.revision(write.section()),
-          write.revision(),
-          () -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
+          status.revision(write.section()), write.revision(), () -> current.apply(report));
     }
     return Optional.of(
         new ReportEvent.ReportSectionSaved(

@@ -49,13 +49,16 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
         lines,
         String.join(" ", definitions),
         lead(figures),
-        ReportTable.Layout.STANDARD);
+        ReportTable.Layout.STANDARD,
+        0);
   }
 
   private record Share(Measure measure, int part, int total, String singular, String plural) {}
 
   private List<Share> shares(Figures figures) {
-    Figures timed = covering(showing(PeriodReportTemplate.Listing.TIMELINESS));
+    boolean hasTimeliness =
+        template.sections().stream().anyMatch(showing(PeriodReportTemplate.Listing.TIMELINESS));
+    Figures timed = figures.only(row -> hasTimeliness);
     int onTime = timed.count(Measure.ON_TIME);
     return List.of(
         new Share(

@@ -11,6 +11,7 @@ import org.candour.document.chart.Chart;
  * A table in a report.
  *
  * @param id unique within the report, and the same each time it is drafted
+ * @param emphasised how many of its first lines the headline is about
  * @param note shown below it, or in place of it if it has no lines
  * @param headline the sentence that states its finding; empty if there is nothing to report. It
  *     never quotes a record
@@ -24,7 +25,8 @@ public record ReportTable(
     List<Line> lines,
     String note,
     String headline,
-    Layout layout) {
+    Layout layout,
+    int emphasised) {
 
   public ReportTable {
     columns = List.copyOf(columns);

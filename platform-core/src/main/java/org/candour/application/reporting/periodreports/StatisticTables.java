@@ -87,6 +87,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             Comparator.comparing((CountedRow row) -> !statutory.test(row)).thenComparing(outcome))
         .collect(Collectors.groupingBy(outcome, LinkedHashMap::new, Collectors.toList()))
         .forEach(table::count);
+    table.emphasising((int) decided.stream().filter(statutory).map(outcome).distinct().count());
     long reviews = decided.stream().filter(statutory).count();
     String led =
         Plural.choose(decided.size(), ", which", ", and " + reviews) + " led to a statutory review";
@@ -173,6 +174,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     TableDraft table =
         table("impact", "Impact of completed actions")
             .columns("Result of the check", "Actions")
+            .emphasising(1)
             .defining(Measure.IMPACT_CHECKED)
             .ifEmpty("No impact checks were made.");
     if (checked > 0) {

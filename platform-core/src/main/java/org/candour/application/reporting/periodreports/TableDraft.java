@@ -17,6 +17,7 @@ final class TableDraft {
   private final List<String> notes = new ArrayList<>();
   private List<String> columns = List.of();
   private String ifEmpty = "";
+  private int emphasised;
 
   /** Starts a table whose id is made from the section's id and this name. */
   TableDraft(DraftContext draft, PeriodReportTemplate.Section section, String name, String title) {
@@ -56,6 +57,11 @@ final class TableDraft {
     return this;
   }
 
+  TableDraft emphasising(int firstLines) {
+    emphasised = firstLines;
+    return this;
+  }
+
   int size() {
     return lines.size();
   }
@@ -83,6 +89,7 @@ final class TableDraft {
         lines,
         empty ? ifEmpty : String.join(" ", notes),
         empty ? "" : headline,
-        layout);
+        layout,
+        emphasised);
   }
 }

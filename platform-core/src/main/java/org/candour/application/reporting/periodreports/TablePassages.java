@@ -12,7 +12,28 @@ import org.candour.domain.rule.Sentence;
 final class TablePassages {
   private TablePassages() {}
 
-  static List<Passage> of(ReportTable table) {
+  /**
+   * The notes under one heading are gathered at its end, so that they do not interrupt its
+   * sentences.
+   */
+  static List<Passage> of(List<ReportTable> tables) {
+    List<Passage> passages = new ArrayList<>();
+    for (Passage next : tables.stream().flatMap(table -> of(table).stream()).toList()) {
+      int last = passages.size() - 1;
+      if (last < 0
+          || !(passages.get(last) instanceof Passage.Note note)
+          || next instanceof Passage.Heading) {
+        passages.add(next);
+      } else if (next instanceof Passage.Note more) {
+        passages.set(last, new Passage.Note(note.text() + " " + more.text()));
+      } else {
+        passages.add(last, next);
+      }
+    }
+    return passages;
+  }
+
+  private static List<Passage> of(ReportTable table) {
     if (table.isEmpty() || table.layout() == ReportTable.Layout.OMITTED) {
       return List.of();
     }
@@ -66,9 +87,11 @@ final class TablePassages {
                 table.layout() == ReportTable.Layout.TOTALLED));
   }
 
-  /** A chart with a headline has the line that it is about first. */
   private static Passage bars(ReportTable table) {
     List<List<String>> rows = table.rows();
+    if (rows.size() == 1) {
+      return new Passage.Words(String.join(": ", rows.get(0)) + ".");
+    }
     return new Passage.Bars(
         table.title(),
         rows.stream()
@@ -79,7 +102,7 @@ final class TablePassages {
                         cells.get(0),
                         ReportTable.number(cells.get(1)).orElse(0),
                         cells.get(1),
-                        !table.headline().isEmpty() && cells.equals(rows.get(0))))
+                        rows.indexOf(cells) < table.emphasised()))
             .toList());
   }
 

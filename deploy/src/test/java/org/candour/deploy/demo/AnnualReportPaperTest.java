@@ -1,0 +1,269 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.ReportingFixture.user;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.periodreports.PeriodReportView;
+import org.candour.application.reporting.periodreports.ReportKey;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.ReportStyle;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+@Tag("database")
+@DisplayName("The annual report's paper")
+class AnnualReportPaperTest {
+  private static final TenantUser MK = user("mk-together", "grace-adeyemi");
+  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
+
+  private static ReportingFixture fixture;
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = new ReportingFixture("dudley", "mk-together");
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  @Test
+  void has_no_empty_table_or_part_in_a_year_without_reviews() {
+    GeneratedPaper paper = paper(DUDLEY, 2001);
+
+    assertThat(paper.style().flatMap(ReportStyle::cover).orElseThrow().partners()).hasSize(3);
+    assertThat(paper.passages())
+        .startsWith(
+            new Passage.Chapter("The year in brief", false),
+            new Passage.Lead("We published no reviews this year."))
+        .contains(new Passage.Contents())
+        .doesNotHaveAnyElementsOfTypes(
+            Passage.Table.class, Passage.Bars.class, Passage.KeyFigures.class);
+    assertThat(paper.toString())
+        .doesNotContain("None.", "National reforms", "Adults: reviews", "recorded");
+  }
+
+  @Test
+  void shows_single_figures_for_children_and_adults_in_the_singular() {
+    LocalDate received = LocalDate.of(2010, 5, 4);
+    fixture.importPublished(
+        DUDLEY, 1, "child-rapid-review", "cspr", received, ActionSummary.Status.REPORTED_DONE);
+    fixture.importPublished(
+        DUDLEY, 1, "safeguarding-adult-review", "sar", received, ActionSummary.Status.IN_PROGRESS);
+
+    assertThat(paper(DUDLEY, 2010).toString())
+        .containsSubsequence(
+            "We published 2 reviews this year: 1 about children and 1 about adults. Information sharing was",
+            "Children: reviews and learning",
+            "We made 1 decision, which led to a statutory review",
+            Measure.DECISIONS.definition(),
+            "We published 1 review]",
+            "title=Maple",
+            "We have completed the only action",
+            "Adults: reviews and learning",
+            "[All agencies, 1, 0, 1, 2]",
+            "On 31 March 2011, 1 action was overdue")
+        .doesNotContain("withheld", "fewer than", "Review 1", "OLD-");
+  }
+
+  @Test
+  void gives_the_findings_and_intended_actions_of_a_review_that_spans_the_years_end() {
+    fixture.importPublished(
+        DUDLEY,
+        1,
+        "safeguarding-adult-review",
+        "sar",
+        LocalDate.of(2018, 9, 20),
+        ActionSummary.Status.IN_PROGRESS);
+
+    assertThat(paper(DUDLEY, 2018).toString())
+        .containsSubsequence(
+            "We published no reviews this year",
+            "Published April 2019",
+            "Concerns were not shared.",
+            "We concluded 1 review.",
+            "We intend to complete 1 action",
+            "[Agree a protocol., Maple, NHS Black Country Integrated Care Board, April 2019]");
+    assertThat(paper(DUDLEY, 2019).toString())
+        .contains("We published 1 review this year")
+        .doesNotContain("We concluded");
+  }
+
+  @Test
+  void totals_only_the_money_that_was_approved_for_the_year() {
+    String longName = "Partnership Trust of".repeat(10);
+    JsonNode script = DemoDataFiles.read("reports").at("/records/mk-together");
+    String agreed =
+        script.toString().replace("$last-year", "2020/21").replace("The police", longName);
+    run(MK, agreed);
+    run(MK, agreed.replace("\"option\":\"agreed\"", "\"option\":\"revise\"").replace("T-4", "T-3"));
+
+    GeneratedPaper paper = paper(MK, 2020);
+    assertThat(paper.toString())
+        .contains(
+            "Contributions came to £316,000",
+            "[" + longName + ", £48,000], [Total, £316,000]], totalled=true");
+    assertThat(view(2020).gaps().toString()).contains("has not been approved");
+    assertThat(List.of(paper(MK, 2021), paper(MK, 2026)).toString()).doesNotContain("£");
+
+    String reference =
+        view(2020)
+            .table("money--agency-contributions")
+            .orElseThrow()
+            .lines()
+            .get(0)
+            .sources()
+            .get(0)
+            .review()
+            .reference();
+    CaseView matter = fixture.casework.cases().view(MK, reference).orElseThrow();
+    long proposal =
+        matter.history().stream()
+            .filter(entry -> entry.event().answers().containsKey("contributions"))
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+    Value other =
+        new Value.Rows(
+            List.of(
+                Map.of(
+                    "contributor",
+                    new Value.Text("The council"),
+                    "contribution",
+                    new Value.Money(100))));
+    done(
+        fixture
+            .casework
+            .cases()
+            .execute(
+                MK,
+                reference,
+                new CorrectionCommand.Correct(proposal, "contributions", other),
+                new CommandOptions(
+                    EntryBasis.ACT,
+                    Optional.empty(),
+                    Optional.of("Mistyped."),
+                    Optional.of(matter.tag()),
+                    Optional.empty())));
+    assertThat(paper(MK, 2020)).isEqualTo(paper);
+    assertThat(view(2020).gaps().toString()).contains("changed after approval");
+  }
+
+  @Test
+  void counts_a_course_when_it_was_held_and_gives_both_sides_of_a_tied_survey() {
+    run(
+        MK,
+"""
+- lines:
+  - { by: grace-adeyemi, matter: multi-agency-course, answers: { title: Planned, course-held-on: T+20 } }
+  - { by: grace-adeyemi, matter: multi-agency-course, answers: { title: Neglect, course-held-on: "2026-03-31" } }
+  - { by: grace-adeyemi, do: add-participants, review: review-1, list: "%s" }
+  - { by: grace-adeyemi, do: send-survey, review: review-1, audience: participants }
+  - { by: grace-adeyemi, replies: [%s] }
+"""
+            .formatted(
+                IntStream.range(0, 6)
+                    .mapToObj("Person %1$d, p%1$d@example.org"::formatted)
+                    .collect(Collectors.joining("\\n")),
+                "{ knowledge: a-lot, practice: a-lot }, { knowledge: 'no', practice: 'no' },"
+                    .repeat(3)));
+
+    assertThat(paper(MK, 2025).toString())
+        .contains("We held 1 course]", "Yes, a lot: 3; Yes, a little: 0; No: 3");
+    assertThat(paper(MK, 2026).toString()).doesNotContain("We held");
+  }
+
+  @Test
+  void groups_its_sections_under_a_policy_without_parts() {
+    TenantUser unit = user("kent", "diane-whitlock");
+    String policy =
+        new String(BundledFrameworks.text(unit.partnership()), StandardCharsets.UTF_8)
+            .replaceAll("(?s) {6}strapline:.*?( {6}sections:)", "$1")
+            .replaceAll("\\{ part: \\w+,", "{");
+    YamlPolicyTexts texts =
+        new YamlPolicyTexts() {
+          @Override
+          public Map<String, ByteString> bundled() {
+            return Map.of("kent", ByteString.of(policy.getBytes(StandardCharsets.UTF_8)));
+          }
+        };
+    new PartnershipProvisioner(fixture.installation.store(), texts, fixture.demo.clock)
+        .open(unit.partnership());
+    fixture.demo.seeder.addPeople(unit.partnership());
+    fixture.importPublished(
+        unit,
+        1,
+        "rapid-review",
+        "lcspr",
+        LocalDate.of(2010, 5, 4),
+        ActionSummary.Status.REPORTED_DONE);
+
+    assertThat(
+            fixture
+                .casework
+                .periodReports()
+                .paper(unit, new ReportKey("partners-yearly-report", "2010-04"))
+                .orElseThrow()
+                .passages())
+        .containsSubsequence(
+            new Passage.Heading("Independent scrutiny"),
+            new Passage.Contents(),
+            new Passage.Chapter("Our work this year", true),
+            new Passage.Chapter("Reviews and learning", true),
+            new Passage.Heading("Child safeguarding practice reviews"),
+            new Passage.Words("We published 1 review."),
+            new Passage.Chapter("Actions and results", true));
+  }
+
+  private static void run(TenantUser unit, String scripts) {
+    assertThat(
+            fixture.demo.seeder.runScripts(
+                unit.partnership(),
+                new ObjectMapper()
+                    .<JsonNode>valueToTree(
+                        new Load(LoadSettings.builder().build()).loadFromString(scripts))))
+        .isEmpty();
+  }
+
+  private static PeriodReportView view(int year) {
+    return fixture.casework.periodReports().view(MK, key(MK, year)).orElseThrow();
+  }
+
+  private static GeneratedPaper paper(TenantUser unit, int year) {
+    return fixture.casework.periodReports().paper(unit, key(unit, year)).orElseThrow();
+  }
+
+  private static ReportKey key(TenantUser unit, int year) {
+    return new ReportKey(
+        unit.equals(MK) ? "annual-safeguarding-report" : "partnership-annual-report", year + "-04");
+  }
+}
