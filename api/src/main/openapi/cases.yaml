@@ -684,6 +684,23 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/challenges:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listChallenges
+      tags: [cases]
+      summary: List the scrutineer's challenges in a case
+      description: >
+        Includes those raised by sending a report back or responding to a decision. To answer one, send `answer-challenge`
+        to the case with its `place`.
+      responses:
+        "200":
+          description: The challenges that the caller may read, oldest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Challenges" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -2626,9 +2643,21 @@ components:
           properties:
             do: { type: string, enum: [note-scrutiny] }
             note: { type: string, enum: [observation, challenge, finding] }
+            about:
+              description: What a challenge is about, as either a decision's or document's step or a report's section. By default, the whole case.
+              type: object
+              required: [review]
+              properties:
+                review: { type: string }
+                step: { type: string }
+                section: { type: string }
             text: { type: string, maxLength: 20000 }
+    Challenges:
+      x-record: org.candour.api.assurance.scrutiny.ChallengesResponse
+    Challenge:
+      x-record: org.candour.api.assurance.scrutiny.ChallengesResponse$Item
     AnswerChallenge:
-      description: Responds to a scrutineer's challenge. Business unit only.
+      description: Answers a scrutineer's challenge. For its subject's authors, the decision makers and the business unit.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

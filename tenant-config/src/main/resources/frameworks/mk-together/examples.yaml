@@ -4085,7 +4085,7 @@ examples:
     given: [{ by: icb-chief-nurse, refer: partner-dispute }]
     rows:
       - { when: { do: partners-view, answer: no-majority }, then: { steps: { facilitation: open } } }
-      - { when: { do: partners-view, answer: majority }, then: { steps: { facilitation: not asked } } }
+      - { when: { do: partners-view, answer: majority }, then: { steps: { facilitation: not asked, resolution-confirmed: not asked } } }
 
   dispute-raised:
     name: A Lead or Delegated Safeguarding Partner raises a dispute, and says who is involved and what it is about
@@ -4116,8 +4116,18 @@ examples:
     given: [{ by: icb-chief-nurse, refer: partner-dispute }, { do: partners-view, answer: no-majority }]
     rows:
       - { when: { do: facilitation, without: dispute-resolution }, then: { refused: [MK-J-04] } }
-      - { when: { do: facilitation }, then: { steps: { facilitation: met } } }
+      - { when: { do: facilitation }, then: { steps: { facilitation: met, resolution-confirmed: open } } }
       - { when: { by: icb-chief-nurse, do: facilitation }, then: { refused: [MK-J-04] } }
+
+  dispute-resolution-confirmed:
+    name: The partners, and not the scrutineer, confirm a facilitated resolution
+    rules: [MK-J-04]
+    review: partner-dispute
+    given: [{ by: icb-chief-nurse, refer: partner-dispute }, { do: partners-view, answer: no-majority }, { do: facilitation }]
+    rows:
+      - { when: { decide: resolution-confirmed, option: confirmed, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { steps: { facilitation: met, resolution-confirmed: met } } }
+      - { when: { decide: resolution-confirmed, option: not-confirmed, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { steps: { facilitation: open, resolution-confirmed: waits } } }
+      - { when: { by: safeguarding-scrutineer, decide: resolution-confirmed, option: confirmed }, then: { refused: [MK-J-04] } }
 
   policy-signed:
     name: Agencies are consulted on a policy, and each signs it once it is agreed

@@ -13,6 +13,7 @@ changes: >-
   recorded with its meeting. Tasks to invite the family and practitioners to contribute end when the final report is signed off.
   In a child's case, the panel records its outcome, the criteria and its reasons. Learning, good practice, safety and the view on a national
   review are written once, in the report. Many tasks now have a sentence of guidance, and referrals ask for the person's name first.
+  The partners confirm the resolution of a dispute that the scrutineer has facilitated.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -3381,7 +3382,7 @@ reviews:
     says: The safeguarding partners resolve disputes themselves. If there is no majority view, the scrutineer facilitates a resolution.
     cites: Handbook, Disputes and whistleblowing
     level: refuse
-    assumed: The MK Together Team records the outcome of the partners' discussion.
+    assumed: The MK Together Team records the outcome of the partners' discussion. A resolution that the scrutineer facilitates stands once the Lead Safeguarding Partners confirm it.
     matter: yes
     reference prefix: DISP
     register: Disputes
@@ -3412,6 +3413,16 @@ reviews:
         after: [{ partners-view: no-majority }]
         rule: MK-J-04
         asks: { dispute-resolution: { name: Resolution, takes: text, rule: MK-J-04 } }
+      resolution-confirmed:
+        decision: Partners' confirmation of the resolution
+        task: Confirm the resolution
+        done: Partners' decision on the resolution recorded
+        who: lsp
+        phase: With the partners
+        after: [facilitation]
+        rule: MK-J-04
+        options: { confirmed: Confirmed, not-confirmed: { name: Ask the scrutineer to continue, reopens: facilitation } }
+        if they disagree: not set
 
   policy-consultation:
     name: Policy consultation

@@ -441,6 +441,7 @@ class CaseEntryDescriptionsTest {
             List.of(),
             Set.of(),
             new CaseView.AccessManagement(false, 0),
+            List.of(),
             List.of()),
         "");
   }

@@ -64,6 +64,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -472,7 +473,8 @@ public final class CasePageFixture {
             List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
             all.permissions().authorOnly(),
             all.accessManagement(),
-            tasksOf(person)),
+            tasksOf(person),
+            all.challenges()),
         all.tag());
   }
 
@@ -511,7 +513,9 @@ public final class CasePageFixture {
             List.of(),
             Set.of(),
             new CaseView.AccessManagement(false, 0),
-            new LazyList<>(() -> tasksOf(TEAM))),
+            new LazyList<>(() -> tasksOf(TEAM)),
+            new LazyList<>(
+                () -> VisibleChallenge.in(caseFile(), assessment, caseFile().journal(), TEAM))),
         "tag");
   }
 

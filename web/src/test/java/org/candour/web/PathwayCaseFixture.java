@@ -157,7 +157,8 @@ public final class PathwayCaseFixture {
             Set.of(),
             new CaseView.AccessManagement(false, 0),
             VisibleTask.in(
-                caseFile(), Engine.assess(caseFile(), NOW, NOW), visible, new PersonId(post))),
+                caseFile(), Engine.assess(caseFile(), NOW, NOW), visible, new PersonId(post)),
+            List.of()),
         "tag");
   }
 

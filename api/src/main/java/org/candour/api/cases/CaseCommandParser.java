@@ -23,6 +23,7 @@ import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.Agreed;
@@ -275,7 +276,15 @@ public final class CaseCommandParser {
 
   private static CaseCommand note(JsonRequest json, Framework framework) {
     return new ScrutinyCommand.NoteScrutiny(
-        json.oneOf("note", NOTES, Note.OBSERVATION), json.narrative("text"));
+        json.oneOf("note", NOTES, Note.OBSERVATION),
+        json.narrative("text"),
+        json.optionalObject(
+            "about",
+            about ->
+                new ChallengeSubject(
+                    about.text("review"),
+                    about.optionalText("step"),
+                    about.optionalText("section"))));
   }
 
   private static CaseCommand answerChallenge(JsonRequest json, Framework framework) {

@@ -145,7 +145,9 @@ class MeetingChangesIT extends BrowserTest {
     v.assertShows("Why was housing not asked?");
     assertAccessible(page);
     screenshot(page, "meeting-challenged");
-    page.getByText("Answer the challenge").first().click();
-    v.assertShows("Partnership’s response");
+    page.getByLabel("Your answer").fill("She owns her home.");
+    v.press("Send answer");
+    assertThat(page.url()).contains("/meetings/");
+    v.assertShows("She owns her home.");
   }
 }

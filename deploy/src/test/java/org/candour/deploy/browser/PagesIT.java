@@ -59,7 +59,7 @@ class PagesIT extends BrowserTest {
                 "/history/removal",
                 "/policy",
                 "/scrutiny",
-                "/scrutiny/samples"));
+                "/scrutiny/audits"));
     all.replaceAll(path -> base + path);
     page.navigate(base + "/cases");
     Locator cases = page.locator("tbody th a");

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
+import java.time.Month;
 import java.util.List;
+import org.candour.domain.time.ReportPeriod;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,8 +70,63 @@ class ScrutinyIT extends BrowserTest {
     checkPage(page, "notes-challenge", narrow);
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/scrutiny");
-    v.assertShows("Partnership’s response");
+    v.assertShows("Your answer");
     checkPage(page, "notes-to-answer", narrow);
+  }
+
+  @Test
+  void challenges_a_section_and_its_author_answers_in_the_editor() {
+    Page page = page();
+    BrowserUser user = new BrowserUser(page, "mk-together");
+    user.signInAs("Imran Qureshi");
+    String report =
+        "/reports/annual-safeguarding-report/"
+            + ReportPeriod.containing(BrowserUser.weekdaysAgo(0), Month.APRIL, 12).previous().id();
+    for (String about : List.of("review-1::voices", "")) {
+      user.open(report + "?preview=true");
+      page.getByText("Raise a challenge").click();
+      user.answer("about", about);
+      user.answer("text", "Was anyone asked alone?");
+      user.press("Record the note");
+    }
+
+    user.signInAs("Leon Baptiste");
+    user.open(report + "/sections/voices");
+    user.assertShows("Challenge to answer");
+    checkPage(page, "challenged-section", false);
+    user.answer("text", "Twelve young people spoke to us alone.");
+    user.press("Send answer");
+    user.assertShows("Enter your answer");
+    page.getByLabel("Your answer").first().fill("Yes, and it now says so.");
+    page.getByLabel("Your answer").last().fill("Twelve were.");
+    user.press("Send for approval");
+    user.assertShows("Send your answer to the challenge, or delete it");
+    user.press("Send answer");
+    user.assertShows("Answer from Leon Baptiste");
+    assertEquals("Twelve were.", page.getByLabel("Your answer").inputValue());
+    user.press("Send answer");
+    user.assertShows("Your answer to the challenge has been recorded");
+    assertEquals("Twelve young people spoke to us alone.", page.locator("#text").inputValue());
+  }
+
+  @Test
+  void writes_their_report_in_the_section_editor() {
+    Page page = pageWithoutJavaScript();
+    BrowserUser user = new BrowserUser(page, "mk-together");
+    user.signInAs("Imran Qureshi");
+    user.open("/scrutiny/audits");
+    page.locator(CASES).first().click();
+    page.getByText("Open your draft report").click();
+    user.press("5. Conclusions");
+    user.answer("text", "Decisions were sound.");
+    user.press("6. Recommendations");
+    user.answer("text", "Record reasons.\n\nAsk housing.");
+    user.press("Submit the report");
+    user.assertShows("Complete the others before you submit");
+    screenshot(page, "scrutiny-editor");
+    user.press("Preview");
+    user.assertShows("Decisions were sound.");
+    user.assertShows("The report makes 2 recommendations.");
   }
 
   @Test
@@ -86,8 +143,8 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Imran Qureshi");
     v.open("/scrutiny");
-    page.locator("nav a:has-text('Audit samples')").click();
-    v.assertShows("Choose a sample");
+    page.locator("main nav a:has-text('Audits')").click();
+    page.getByText("Choose cases to read without a report").click();
     assertTrue(page.locator("#seed").inputValue().matches("[0-9]{8}"));
     checkPage(page, "samples", narrow);
     v.answer("size", "0");
@@ -134,6 +191,7 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "kent");
     v.signInAs("Imran Qureshi");
     v.open("/scrutiny/samples");
+    page.getByText("Choose cases to read without a report").click();
     v.answer("size", "50");
     page.locator("[name='from-year']").fill("2020");
     v.press("Choose the sample");

@@ -176,7 +176,7 @@ final class CanaryRoutes {
       case "member" -> List.of("relative-1", "relative-2");
       case "subject" -> subject.ids("audit subject");
       case "form" -> List.of("referral");
-      case "section" -> List.of("analysis");
+      case "section" -> List.of(path.contains("/scrutiny/") ? "conclusions" : "analysis");
       case "letter" ->
           path.contains("/contacts/")
               ? List.of("invitation")

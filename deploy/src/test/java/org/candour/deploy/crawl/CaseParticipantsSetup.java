@@ -268,7 +268,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
       List.of("type", "year", "years", "received", "show", "entry")
           .forEach(name -> all.put(scope + ":" + name, ""));
     }
-    all.put("scrutiny/audits:edit", "false");
+    all.put("scrutiny/audits:section", "conclusions");
     return all;
   }
 

@@ -241,7 +241,13 @@ final class OwnTenantCrawl {
     }
     if (asked.template().endsWith("/{review}/report")) {
       return Stream.concat(homeForms.stream(), otherForms.stream())
-          .filter(form -> form.action().contains("/report/sections/"))
+          .filter(form -> form.action().matches(".*/reviews/.*/report/sections/.*"))
+          .findFirst()
+          .map(OwnTenantCrawl::submissionOf);
+    }
+    if (asked.template().endsWith("/scrutiny/audits/{reference}/report")) {
+      return Stream.concat(homeForms.stream(), otherForms.stream())
+          .filter(form -> form.action().matches(".*/scrutiny/.*/report/sections/.*"))
           .findFirst()
           .map(OwnTenantCrawl::submissionOf);
     }

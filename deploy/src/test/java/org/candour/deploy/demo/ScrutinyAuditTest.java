@@ -637,7 +637,12 @@ class ScrutinyAuditTest {
                       new SaveScrutinyReport("", "Why none?", List.of("Check the threshold."), 0))
                   .revision()));
       assertThat(audits.paper(chair, audit).orElseThrow().passages().toString())
-          .contains("no decided reviews");
+          .contains(
+              "Purpose",
+              "1 January 2019 to 31 December 2019",
+              "There were no decided reviews to audit. The report makes 1 recommendation.")
+          .doesNotContain("Findings", "None.");
+      assertThat(audits.paper(chair, audit).orElseThrow().title()).doesNotContain(audit);
 
       ScrutinyAuditView.Work work =
           work(

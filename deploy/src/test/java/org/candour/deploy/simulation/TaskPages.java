@@ -19,6 +19,7 @@ final class TaskPages {
       case DECIDE_AT_MEETING -> new MeetingWork(visit).hold();
       case PREPARE_REPORT, CHANGE_REPORT -> new ReportWork(visit).prepare();
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();
+      case ANSWER_CHALLENGE -> new ChallengeWork(visit).answer();
       case RELEASE -> new PublicationWork(visit).advance();
       case COMMENT -> new DocumentWork(visit).comment();
       case ANSWER_COMMENTS -> new DocumentWork(visit).answerComments();

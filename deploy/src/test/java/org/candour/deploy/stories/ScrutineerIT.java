@@ -73,7 +73,7 @@ class ScrutineerIT extends AbstractUserStory {
   private static void isAnswered(BrowserUser grace, String aCase) {
     grace.page().navigate(aCase + "/scrutiny");
     grace.page().locator("textarea").first().fill("The family owns their home.");
-    grace.press("Record the response");
+    grace.press("Send answer");
     grace.assertShows("The family owns their home.");
   }
 

@@ -27,6 +27,7 @@ import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.progress.NationalDeadline;
@@ -105,9 +106,11 @@ public record CaseView(
       List<AssignedTask> reportOnly,
       Set<Long> authorOnly,
       AccessManagement accessManagement,
-      List<VisibleTask> tasks) {
+      List<VisibleTask> tasks,
+      List<VisibleChallenge> challenges) {
     public Permissions {
       tasks = LazyList.orCopy(tasks);
+      challenges = LazyList.orCopy(challenges);
       assignedTasks = LazyList.orCopy(assignedTasks);
       reportOnly = LazyList.orCopy(reportOnly);
       authorOnly = Set.copyOf(authorOnly);
@@ -140,6 +143,10 @@ public record CaseView(
 
   public List<VisibleTask> tasks() {
     return permissions.tasks();
+  }
+
+  public List<VisibleChallenge> challenges() {
+    return permissions.challenges();
   }
 
   public AccessManagement accessManagement() {

@@ -23,6 +23,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
@@ -61,7 +62,8 @@ public record CaseViewBuilder(RequestContext request) {
             new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
             personalStatements(visible.journal()),
             accessManagement(caseFile, current),
-            new LazyList<>(() -> VisibleTask.in(caseFile, whole, visible, person)));
+            new LazyList<>(() -> VisibleTask.in(caseFile, whole, visible, person)),
+            new LazyList<>(() -> VisibleChallenge.in(caseFile, whole, visible.journal(), person)));
     return new CaseView(
         request.caller(),
         id,

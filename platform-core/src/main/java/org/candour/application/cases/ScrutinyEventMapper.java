@@ -12,7 +12,8 @@ final class ScrutinyEventMapper {
 
   static JournalEvent eventFor(ScrutinyCommand command) {
     if (command instanceof ScrutinyCommand.NoteScrutiny noteScrutiny) {
-      return new ScrutinyEvent.ScrutinyNoted(noteScrutiny.note(), text(noteScrutiny.text()));
+      return new ScrutinyEvent.ScrutinyNoted(
+          noteScrutiny.note(), noteScrutiny.about(), text(noteScrutiny.text()));
     }
     if (command instanceof ScrutinyCommand.AnswerChallenge answerChallenge) {
       return new ScrutinyEvent.ChallengeAnswered(

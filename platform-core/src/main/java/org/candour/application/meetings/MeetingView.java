@@ -17,6 +17,7 @@ import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
@@ -184,7 +185,7 @@ public record MeetingView(
    * The display details of a case on the agenda.
    *
    * @param opens whether the viewer has access to the whole case, not just this item
-   * @param challenges the scrutineer's unanswered challenges in the case
+   * @param challenges the scrutineer's challenges in the case
    * @param undeclared the attendees who have yet to declare their interests in the case; only the
    *     viewer, unless they administer the body's meetings
    */
@@ -194,6 +195,6 @@ public record MeetingView(
       List<DecisionOption> options,
       String stepName,
       boolean opens,
-      List<Challenge> challenges,
+      List<VisibleChallenge> challenges,
       List<PersonId> undeclared) {}
 }

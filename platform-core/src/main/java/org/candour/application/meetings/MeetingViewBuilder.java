@@ -46,6 +46,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.Invitees;
@@ -330,10 +331,13 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   /** Returns no challenges until the caller has made the required declarations. */
-  private List<Challenge> challenges(ItemStanding item) {
+  private List<VisibleChallenge> challenges(ItemStanding item) {
     LoadedCase file = request.data().cases().load(item.caseId(), request.now());
-    return Challenge.unanswered(
-        Engine.visibleTo(file.caseFile(), file.assessment(), request.person()).journal());
+    return VisibleChallenge.in(
+        file.caseFile(),
+        file.assessment(),
+        Engine.visibleTo(file.caseFile(), file.assessment(), request.person()).journal(),
+        request.person());
   }
 
   private boolean declared(ItemStanding item) {

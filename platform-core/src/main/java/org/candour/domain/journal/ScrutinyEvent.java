@@ -1,14 +1,20 @@
 package org.candour.domain.journal;
 
 import java.util.Map;
+import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
 /** A scrutineer's note on a case, or the response to one. */
 public sealed interface ScrutinyEvent extends JournalEvent {
-  /** A scrutineer's note on a case. It is not binding, but a challenge expects a response. */
+  /**
+   * A scrutineer's note on a case. It is not binding, but a challenge must be answered.
+   *
+   * @param about empty if it concerns the whole case
+   */
   @Stored("scrutiny-noted")
-  record ScrutinyNoted(Note note, Map<String, Value> answers) implements ScrutinyEvent {
+  record ScrutinyNoted(Note note, Optional<ChallengeSubject> about, Map<String, Value> answers)
+      implements ScrutinyEvent {
     /** The answer key for the text of a note or of a response to one. */
     public static final String TEXT = "text";
 
@@ -17,6 +23,10 @@ public sealed interface ScrutinyEvent extends JournalEvent {
       OBSERVATION,
       CHALLENGE,
       FINDING
+    }
+
+    public ScrutinyNoted(Note note, Map<String, Value> answers) {
+      this(note, Optional.empty(), answers);
     }
 
     public ScrutinyNoted {

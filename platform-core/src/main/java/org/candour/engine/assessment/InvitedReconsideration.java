@@ -20,7 +20,7 @@ public record InvitedReconsideration(ReviewStatus review) {
   }
 
   /** Returns whether the step is an endorsement whose answer challenges a decision that stands. */
-  public static boolean isChallenge(StepStatus answer) {
+  private static boolean isChallenge(StepStatus answer) {
     return answer.step() instanceof Step.Endorsement endorsement
         && answer
             .outcome()

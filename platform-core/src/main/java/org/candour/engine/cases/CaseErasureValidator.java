@@ -19,7 +19,7 @@ final class CaseErasureValidator {
         caseFile.journal(),
         result);
     if (context.isBusinessUnit()) {
-      ScrutinyValidator.validateErasure(valuesErased, caseFile, result);
+      ScrutinyValidator.validateErasure(valuesErased, context, result);
       result.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
     }
   }

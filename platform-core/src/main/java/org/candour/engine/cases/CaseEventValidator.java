@@ -99,6 +99,7 @@ public final class CaseEventValidator {
     ReviewEventValidator.requireReaderOfFacts(event, context, readership, result);
     AnsweredDeadlineValidator.validate(event, context, result);
     dispatch(event, context, caseFile, readership, result);
+    new OpenChallengeValidator(context, result).validate(event);
     new PublicationValidator(context, caseFile, readership, result).validateEffectOf(event);
   }
 

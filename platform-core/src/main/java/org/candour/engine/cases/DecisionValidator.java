@@ -75,7 +75,6 @@ final class DecisionValidator {
       result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
     }
     recordTestResults(decisionMade.review(), context, result);
-    ScrutinyValidator.beforeDeciding(context, caseFile, result);
   }
 
   /** Stores the result of each of the review's criteria tests with the decision. */

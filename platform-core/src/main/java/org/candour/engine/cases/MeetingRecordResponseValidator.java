@@ -10,6 +10,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.decisions.BodyDecisionValidator;
 import org.candour.engine.decisions.CorrectedSitting;
 import org.candour.engine.validation.Journal;
@@ -87,7 +88,7 @@ record MeetingRecordResponseValidator(
                       : "This cannot be confirmed because the procedure was not followed.")
               .withRemedy("Check the case for its current status."));
     } else {
-      if (ScrutinyValidator.countUnanswered(journal) > 0) {
+      if (!Challenges.in(context.caseFile(), context.assessment()).open().isEmpty()) {
         result.note(
             Optional.empty(),
             "A scrutineer’s challenge was still unanswered when this was confirmed.");

@@ -36,12 +36,10 @@ record ReportValidator(
     } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
       requireEditor(signers);
       requireReady(review.get(), template.get());
-      requireAnsweredChallenges();
       requireSigner(signers.contains(submitted.chair()));
     } else if (event instanceof ReportEvent.ReportRedirected redirected) {
       requireEditor(signers);
       requireReady(review.get(), template.get());
-      requireAnsweredChallenges();
       requireSigner(
           signers.contains(redirected.signer())
               || readership
@@ -106,16 +104,6 @@ record ReportValidator(
     for (ReportTemplate.Section section : content.missing()) {
       result.addViolation(
           Reason.input(section.id(), "Write the section “" + section.name() + "”."));
-    }
-  }
-
-  private void requireAnsweredChallenges() {
-    if (ScrutinyValidator.countUnanswered(caseFile.journal()) > 0) {
-      result.addStrictRequirement(
-          Reason.integrity(
-              "challenge",
-              "Answer the scrutineer’s challenge before you send the report for sign-off."),
-          "Recorded before the scrutineer’s challenge was answered.");
     }
   }
 

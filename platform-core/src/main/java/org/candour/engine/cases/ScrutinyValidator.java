@@ -3,17 +3,19 @@ package org.candour.engine.cases;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.challenges.Challenge;
+import org.candour.engine.challenges.ChallengeRespondents;
+import org.candour.engine.challenges.ChallengeSubjects;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -42,7 +44,22 @@ public final class ScrutinyValidator {
           Reason.authority("Only the scrutineer can record observations, challenges and findings.")
               .withRemedy("Add what you know to the case details or to your return."));
     }
+    scrutinyNoted
+        .about()
+        .ifPresent(subject -> validateSubject(scrutinyNoted.note(), subject, context, result));
     requireText(scrutinyNoted.answers(), "Enter your observation, challenge or finding.", result);
+  }
+
+  private static void validateSubject(
+      Note note, ChallengeSubject subject, CaseContext context, ValidationResult result) {
+    if (note != Note.CHALLENGE) {
+      result.addViolation(
+          Reason.input(
+              "about", "Only a challenge can be about one part. Select the whole record."));
+    } else if (!new ChallengeSubjects(context.assessment()).all().containsKey(subject)) {
+      result.addViolation(
+          Reason.input("about", "Select a decision, document or report section of this record."));
+    }
   }
 
   private static void validateAnswer(
@@ -50,20 +67,21 @@ public final class ScrutinyValidator {
       CaseContext context,
       CaseFile caseFile,
       ValidationResult result) {
-    if (!context.isBusinessUnit() && !isDecisionMaker(context)) {
-      result.addViolation(
-          Reason.authority(
-                  "Only the business unit or the decision makers can respond to a"
-                      + " scrutineer’s challenge.")
-              .withRemedy("Ask the business unit to record the response."));
-    }
-    Journal journal = caseFile.journal().asOf(context.assessment().knownAt());
-    Optional<KnownEntry> challenge = journal.find(challengeAnswered.place());
-    if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
+    Optional<Challenge> challenge =
+        Challenges.in(caseFile, context.assessment()).all().stream()
+            .filter(found -> found.sequence() == challengeAnswered.place())
+            .findFirst();
+    if (challenge.isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "That challenge is not part of this case.")
               .withRemedy("Select one of this case’s challenges."));
-    } else if (isAnswered(challengeAnswered.place(), journal)) {
+    } else if (!ChallengeRespondents.in(caseFile, context.assessment())
+        .includes(context.proposal().by().person(), challenge.get())) {
+      result.addViolation(
+          Reason.authority(
+                  "Only the authors, the decision makers or the business unit can answer a scrutineer’s challenge.")
+              .withRemedy("Ask the business unit to record the response."));
+    } else if (challenge.get().answer().isPresent()) {
       result.addViolation(
           Reason.integrity("place", "That challenge already has a response.")
               .withRemedy("If the response is wrong, correct that entry."));
@@ -71,73 +89,29 @@ public final class ScrutinyValidator {
     requireText(challengeAnswered.answers(), "Enter the partnership’s response.", result);
   }
 
-  /** Returns whether the caller owns an outstanding decision in the case. */
-  private static boolean isDecisionMaker(CaseContext context) {
-    return context.assessment().reviews().stream()
-        .flatMap(review -> review.steps().stream())
-        .filter(step -> step.step() instanceof Step.Decision && !step.isDone())
-        .flatMap(step -> step.takenBy(context.assessment().facts()).stream())
-        .anyMatch(context::holds);
-  }
-
-  /** Open challenges must be answered before a decision is taken. */
-  static void beforeDeciding(CaseContext context, CaseFile caseFile, ValidationResult result) {
-    int open = countUnanswered(caseFile.journal().asOf(context.assessment().knownAt()));
-    if (open > 0 && context.reported()) {
-      result.note(
-          Optional.empty(),
-          "A scrutineer’s challenge was still unanswered when this was recorded.");
-    } else if (open > 0) {
-      result.addViolation(
-          Reason.integrity(
-                  "challenge",
-                  Plural.choose(
-                      open,
-                      "A challenge from the scrutineer needs a response.",
-                      open + " challenges from the scrutineer need a response."))
-              .withRemedy("Respond on the case’s Scrutiny page first."));
-    }
-  }
-
   /** A challenge must be answered before its text is erased. */
   static void validateErasure(
-      ValuesErased valuesErased, CaseFile caseFile, ValidationResult result) {
-    Journal journal = caseFile.journal();
-    boolean open =
-        journal.known().stream()
-            .filter(
-                k ->
-                    valuesErased.erased().stream()
-                        .anyMatch(erasure -> erasure.place() == k.sequence()))
-            .anyMatch(k -> isChallenge(k) && !isAnswered(k.sequence(), journal));
-    if (open) {
-      result.addViolation(
-          Reason.integrity("values", "This challenge from the scrutineer needs a response.")
-              .withRemedy("Respond on the case’s Scrutiny page first."));
+      ValuesErased valuesErased, CaseContext context, ValidationResult result) {
+    Reason reason =
+        Reason.integrity("values", "This challenge from the scrutineer needs a response.")
+            .withRemedy("Answer it on the case’s overview first.");
+    for (Challenge challenge : Challenges.in(context.caseFile(), context.assessment()).open()) {
+      if (valuesErased.erased().stream()
+          .noneMatch(erasure -> erasure.place() == challenge.sequence())) {
+        continue;
+      }
+      if (challenge.isNote()) {
+        result.addViolation(reason);
+      } else {
+        result.addStrictRefusal(
+            reason, "A scrutineer’s challenge was erased before it was answered.");
+      }
     }
-  }
-
-  /** Counts a case's unanswered challenges. */
-  public static int countUnanswered(Journal journal) {
-    return (int)
-        journal.known().stream()
-            .filter(k -> isChallenge(k) && !isAnswered(k.sequence(), journal))
-            .count();
   }
 
   /** Counts a case's current scrutineer's notes. */
   public static int countNotes(Journal journal) {
     return (int) journal.activeEntries(ScrutinyNoted.class).count();
-  }
-
-  private static boolean isChallenge(KnownEntry known) {
-    return known.isActive()
-        && known.event() instanceof ScrutinyNoted note
-        && note.note() == Note.CHALLENGE;
-  }
-
-  private static boolean isAnswered(long sequence, Journal journal) {
-    return journal.active(ChallengeAnswered.class).anyMatch(answer -> answer.place() == sequence);
   }
 
   private static void requireText(

@@ -53,7 +53,6 @@ record SettlementValidator(
             sequence ->
                 DecisionValidator.validateAdoption(
                     sequence, settlement, settlement.option(), caseFile, result));
-    ScrutinyValidator.beforeDeciding(context, caseFile, result);
   }
 
   private Optional<EscalationPath> escalationPath(Step.Decision step) {

@@ -28,14 +28,14 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.CaseAssessor;
-import org.candour.engine.cases.ScrutinyValidator;
+import org.candour.engine.challenges.Challenge;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.scrutiny.ReviewFigures.Limits;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 import org.candour.engine.validation.Journal;
@@ -51,7 +51,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
       return List.of();
     }
     Journal journal = caseFile.journal().asOf(now);
-    int challenges = ScrutinyValidator.countUnanswered(journal);
+    List<Challenge> challenges = Challenges.in(caseFile, assessment).open();
     return assessment.reviews().stream()
         .map(r -> of(r, assessment, entriesOf(r, journal), challenges))
         .toList();
@@ -66,7 +66,10 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   }
 
   private ReviewFigures of(
-      ReviewStatus review, Assessment assessment, List<KnownEntry> entries, int challenges) {
+      ReviewStatus review,
+      Assessment assessment,
+      List<KnownEntry> entries,
+      List<Challenge> challenges) {
     Facts facts = assessment.facts();
     return new ReviewFigures(
         assessment.reference().orElse(""),
@@ -80,12 +83,16 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         count(entries, k -> showsDissent(k)),
         count(entries, k -> isFlagged(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
         count(entries, k -> k.isActive() && k.event() instanceof Extended),
-        challenges
+        count(challenges, challenge -> challenge.concerns(review.review()))
             + count(
                 review.steps(),
-                s ->
-                    s.state() == StepStatus.State.RETURNED
-                        || InvitedReconsideration.isChallenge(s)));
+                step ->
+                    step.state() == StepStatus.State.RETURNED
+                        && challenges.stream()
+                            .noneMatch(
+                                challenge ->
+                                    !challenge.isNote()
+                                        && challenge.concerns(review.review(), step.step()))));
   }
 
   private static <T> int count(List<T> all, Predicate<T> condition) {

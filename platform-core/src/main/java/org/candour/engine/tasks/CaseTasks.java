@@ -36,6 +36,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         new DocumentTasks(caseFile, assessment)
             .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
     Map<String, Task> byCode = new LinkedHashMap<>();
+    new ChallengeTasks(caseFile, assessment).all().forEach(task -> byCode.put(task.code(), task));
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {

@@ -49,6 +49,7 @@ public record Task(
     CONFIRM_DETAILS,
     /** Checking an entry that broke a rule, or that a correction has undermined. */
     RECHECK,
+    ANSWER_CHALLENGE,
     SIGN_OFF_REPORT,
     CHANGE_REPORT,
     WRITE_SECTION,
@@ -61,6 +62,7 @@ public record Task(
     public boolean isStep() {
       return switch (this) {
         case RECHECK,
+            ANSWER_CHALLENGE,
             SEND_PACK,
             SIGN_OFF_REPORT,
             CHANGE_REPORT,

@@ -19,6 +19,7 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,8 @@ public record CaseHeader(
     Mistake mistake,
     String erased,
     String setAside,
-    List<String> guidance) {
+    List<String> guidance,
+    ChallengeList challenges) {
 
   /**
    * The notice that a case was opened by mistake.
@@ -109,7 +111,8 @@ public record CaseHeader(
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
         view.canSetAsideNow() ? base + "/set-aside" : "",
-        StepGuidance.onTab(view, activeTab));
+        StepGuidance.onTab(view, activeTab),
+        ChallengeList.of(view));
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
@@ -121,7 +124,16 @@ public record CaseHeader(
     Mistake linked =
         new Mistake(mistake.message(), mistake.why(), mistake.instead(), href, mistake.withdraw());
     return new CaseHeader(
-        reference, title, identity, base, navigation, linked, erased, setAside, guidance);
+        reference,
+        title,
+        identity,
+        base,
+        navigation,
+        linked,
+        erased,
+        setAside,
+        guidance,
+        challenges);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */

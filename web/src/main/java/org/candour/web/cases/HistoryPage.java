@@ -44,6 +44,7 @@ public record HistoryPage(
   static boolean isScrutinised(CaseView view) {
     return !view.isLimited()
         && (view.caller().scrutineer()
+            || !view.challenges().isEmpty()
             || view.history().stream().anyMatch(entry -> entry.event() instanceof ScrutinyEvent));
   }
 }

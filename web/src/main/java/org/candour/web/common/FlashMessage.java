@@ -103,7 +103,7 @@ public enum FlashMessage {
   RETURNED("The version has been returned for changes."),
   VERSION_WITHDRAWN("The version has been withdrawn and will not take effect."),
   OUTCOME_REVEALED("You can now see the outcome and open the case."),
-  AUDIT_DRAFT_SAVED("Your draft has been saved. No one else can read it."),
+  CHALLENGE_ANSWERED("Your answer to the challenge has been recorded."),
   AUDIT_SUBMITTED("Your report has been submitted. Each recommendation must now be answered."),
   DRAWN("The sample has been chosen and recorded."),
   CLOSED("The partnership is closed. Its people can still read it, end access and erase data."),

@@ -23,6 +23,7 @@ import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -149,7 +150,7 @@ record AgendaForm(
             .toList(),
         meetings.stream().map(this::option).toList(),
         proposed(data),
-        ChallengeView.unanswered(view),
+        ChallengeList.of(view).unanswered(),
         MeetingDetailsFields.of(data, MeetingDetails.NONE));
   }
 

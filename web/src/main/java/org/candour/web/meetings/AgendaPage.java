@@ -1,6 +1,7 @@
 package org.candour.web.meetings;
 
 import java.util.List;
+import org.candour.web.common.challenges.ChallengeList;
 
 /**
  * View model of the form that sets the meeting for a decision.
@@ -19,7 +20,7 @@ public record AgendaPage(
     List<String> limits,
     List<Meeting> meetings,
     MeetingDateWarnings proposed,
-    List<ChallengeView> challenges,
+    ChallengeList challenges,
     MeetingDetailsFields details) {
   /**
    * A meeting that is already scheduled.

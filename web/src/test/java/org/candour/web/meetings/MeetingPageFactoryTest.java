@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
-import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.challenges.Challenge;
+import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -76,10 +79,15 @@ class MeetingPageFactoryTest {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       assertThat(
               MeetingPages.html(
-                  scenes, challenged(scenes.meeting(step)), CasePageFixture.NOW, FormData.empty()))
+                  scenes,
+                  challenged(
+                      scenes.meeting(step), Journal.of(scenes.view().history()).known().get(0)),
+                  CasePageFixture.NOW,
+                  FormData.empty()))
           .contains(
               "Why was &lt;housing&gt; not asked?",
-              "T-2026-0001/scrutiny\">Answer the challenge",
+              "T-2026-0001/scrutiny\"",
+              "Send answer",
               "Somebody &lt;says&gt; otherwise.",
               "Not a working day: Saturday");
     }
@@ -113,10 +121,13 @@ class MeetingPageFactoryTest {
     }
   }
 
-  private static MeetingView challenged(MeetingView meetingView) {
+  private static MeetingView challenged(MeetingView meetingView, KnownEntry entry) {
     MeetingView.CaseLabel label = meetingView.cases().get("case");
-    Challenge challenge =
-        new Challenge(3, new AtInstant(CasePageFixture.NOW), "Why was <housing> not asked?");
+    VisibleChallenge challenge =
+        new VisibleChallenge(
+            new Challenge(
+                entry, Optional.empty(), "Why was <housing> not asked?", Optional.empty(), false),
+            true);
     return MeetingViewFixture.of(
         meetingView.caller(),
         meetingView.framework(),

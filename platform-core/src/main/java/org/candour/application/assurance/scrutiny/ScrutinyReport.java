@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.ReportText;
@@ -12,16 +13,29 @@ import org.candour.application.common.sections.SectionedDocument;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.ReportStyle;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /**
  * An audit's report: the author's draft, or the version that was submitted. It gives totals and no
  * case references, because its readers may have no access to the cases.
  */
-public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
+public record ScrutinyReport(ScrutinyAuditView audit, String period, List<Section> sections) {
+  public static final String SAMPLE = "sample";
+  public static final String FINDINGS = "findings";
+  public static final String CONCLUSIONS = "conclusions";
+  public static final String RECOMMENDATIONS = "recommendations";
+
+  /** The ids of {@link #sections}, in order. */
+  private static final List<String> IDS = List.of(SAMPLE, FINDINGS, CONCLUSIONS, RECOMMENDATIONS);
+
+  private static final String NONE = "None.";
+  private static final String NOT_WRITTEN = "Not written yet.";
 
   /** Returns empty for a draft that is not the caller's. */
   static Optional<ScrutinyReport> of(ScrutinyAudit audit) {
@@ -70,11 +84,9 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
       ScrutinyAuditView view,
       ScrutinyAuditEvent.ScrutinyReportSubmitted report,
       List<String> recommendations) {
+    String period = LondonTime.format(report.from()) + " to " + LondonTime.format(report.to());
     List<Section.Line> totals = new ArrayList<>();
-    totals.add(
-        new Section.Line(
-            "Referrals received",
-            LondonTime.format(report.from()) + " to " + LondonTime.format(report.to())));
+    totals.add(new Section.Line("Referrals received", period));
     if (report.answers().get(ScrutinyAuditEvent.TOTALS) instanceof Value.Rows rows) {
       rows.rows()
           .forEach(
@@ -86,13 +98,12 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
     }
     return new ScrutinyReport(
         view,
+        period,
         List.of(
             new Section("Sample and results", totals),
-            Section.of("Findings", paragraphs(report, ScrutinyAuditEvent.FINDINGS), "None."),
+            Section.of("Findings", paragraphs(report, ScrutinyAuditEvent.FINDINGS), NONE),
             Section.of(
-                "Conclusions",
-                paragraphs(report, ScrutinyAuditEvent.CONCLUSIONS),
-                "Not written yet."),
+                "Conclusions", paragraphs(report, ScrutinyAuditEvent.CONCLUSIONS), NOT_WRITTEN),
             Section.of(
                 "Recommendations",
                 IntStream.range(0, recommendations.size())
@@ -101,7 +112,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
                             new Section.Line(
                                 "Recommendation " + (index + 1), recommendations.get(index)))
                     .toList(),
-                "None.")));
+                NONE)));
   }
 
   private static List<Section.Line> paragraphs(JournalEvent report, String key) {
@@ -124,16 +135,83 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
             .orElse("Draft, not yet submitted.");
   }
 
-  /** Returns the report as its page and its downloads show it. The first section is a table. */
-  public SectionedDocument document() {
-    List<SectionedDocument.Section> printed = new ArrayList<>();
-    for (Section section : sections) {
-      printed.add(
-          SectionedDocument.Section.headed(Integer.toString(printed.size() + 1), section.heading())
-              .with(printed.isEmpty() ? List.of(asTable(section)) : asParagraphs(section)));
+  /** Returns every section, including any that is empty. The first three follow the record. */
+  public List<SectionedDocument.Section> outline() {
+    List<SectionedDocument.Section> outline = new ArrayList<>();
+    outline.add(SectionedDocument.Section.headed("purpose", "Purpose").withText(purpose()));
+    outline.add(SectionedDocument.Section.headed("summary", "Summary").withText(summary()));
+    for (String id : IDS) {
+      Section section = section(id);
+      outline.add(
+          SectionedDocument.Section.headed(id, section.heading())
+              .with(id.equals(SAMPLE) ? List.of(asTable(section)) : asParagraphs(section)));
     }
+    return outline;
+  }
+
+  /** Returns the report as its page and its downloads show it, without its empty sections. */
+  public SectionedDocument document() {
     return new SectionedDocument(
-        audit.type().name() + ": " + audit.reference(), List.of(byline()), printed);
+        audit.type().name(),
+        List.of(byline()),
+        outline().stream().filter(section -> !section.passages().isEmpty()).toList());
+  }
+
+  private String purpose() {
+    return "This report gives an independent view of the partnership’s decisions on cases referred from "
+        + period
+        + ". "
+        + Sentence.capitalise(audit.recipient())
+        + " is asked to consider it"
+        + (written(section(RECOMMENDATIONS)).isEmpty()
+            ? "."
+            : " and to answer each recommendation.");
+  }
+
+  /** Uses the totals as they were submitted, so that it never changes afterwards. */
+  private String summary() {
+    int recommendations = written(section(RECOMMENDATIONS)).size();
+    return Stream.of(
+            Optional.of(
+                share(WorksheetTotals.AUDITED)
+                    .map(share -> "The audit covered " + share + " in a random sample.")
+                    .orElse("There were no decided reviews to audit.")),
+            share(WorksheetTotals.ON_TIME)
+                .map(share -> "The decision was made on time in " + share + "."),
+            share(WorksheetTotals.SAME_BLIND)
+                .map(
+                    share ->
+                        "Without seeing the outcome, the auditor reached the same decision in "
+                            + share
+                            + "."),
+            Optional.of(
+                "The report makes "
+                    + (recommendations == 0
+                        ? "no recommendations"
+                        : Plural.count(recommendations, "recommendation"))
+                    + "."))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns a total as a phrase, such as "4 of 5 cases", without the note that may follow it. */
+  private Optional<String> share(String label) {
+    return section(SAMPLE).lines().stream()
+        .filter(line -> line.label().equals(label))
+        .findFirst()
+        .map(line -> line.text().split("\\.", 2)[0])
+        .map(share -> share + (share.endsWith(" of 1") ? " case" : " cases"));
+  }
+
+  private Section section(String id) {
+    return sections.get(IDS.indexOf(id));
+  }
+
+  private static List<Section.Line> written(Section section) {
+    boolean placeholder =
+        Stream.of(NONE, NOT_WRITTEN)
+            .anyMatch(text -> section.lines().equals(List.of(new Section.Line("", text))));
+    return placeholder ? List.of() : section.lines();
   }
 
   private static Passage asTable(Section section) {
@@ -144,7 +222,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
   }
 
   private static List<Passage> asParagraphs(Section section) {
-    return section.lines().stream()
+    return written(section).stream()
         .map(line -> new ReportText.Paragraph(line.label(), line.text()).toPassage())
         .toList();
   }
@@ -155,6 +233,11 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
             SectionedDocument.SENSITIVE,
             audit.reference() + " Report",
             audit.submitted().isEmpty(),
-            letterhead);
+            letterhead)
+        .styled(
+            new ReportStyle(
+                period,
+                audit.caller().framework().name() + ": " + audit.type().name(),
+                Optional.empty()));
   }
 }

@@ -18,6 +18,10 @@ import org.candour.domain.rule.Sentence;
 
 /** Totals an audit's completed worksheets. A case that is still blind is never among them. */
 record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
+  // Submitted reports store these labels, and their summaries find the totals by them.
+  static final String AUDITED = "Cases audited";
+  static final String SAME_BLIND = "Same decision reached blind";
+  static final String ON_TIME = "Decided within the time limit";
 
   List<Section.Line> lines() {
     ScrutinyAuditEvent.ScrutinySampleTaken sample = work.sample();
@@ -45,7 +49,7 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
     long leftOut = work.count(ScrutinyAuditView.CaseState.LEFT_OUT);
     lines.add(
         new Section.Line(
-            "Cases audited",
+            AUDITED,
             done.size()
                 + " of "
                 + sample.drawn().size()
@@ -57,12 +61,12 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
     addShare(lines, "Cases in which the auditor had taken part", done, SampledCase::tookPart);
     addShare(
         lines,
-        "Same decision reached blind",
+        SAME_BLIND,
         done.stream().filter(sampled -> sampled.ownOption().isPresent()).toList(),
         sampled -> sampled.ownOption().equals(sampled.decision().status().outcome()));
     addShare(
         lines,
-        "Decided within the time limit",
+        ON_TIME,
         done.stream().filter(sampled -> !sampled.deadlines().isEmpty()).toList(),
         sampled -> !sampled.wasLate());
     for (PathwayQuestion question : ScrutinyRules.worksheet(type)) {

@@ -2,6 +2,7 @@ package org.candour.application.common.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.domain.rule.Reason;
 
 /** The result of a command. Commands are atomic. */
@@ -24,6 +25,22 @@ public sealed interface Outcome<T> {
 
   /** The idempotency key was already used for a different request. */
   record KeyReused<T>() implements Outcome<T> {}
+
+  /** Returns the same outcome, with any result or current state converted. */
+  default <R> Outcome<R> map(Function<T, R> convert) {
+    if (this instanceof Done<T> done) {
+      return new Done<>(convert.apply(done.result()));
+    }
+    if (this instanceof Changed<T> changed) {
+      return new Changed<>(convert.apply(changed.current()));
+    }
+    if (this instanceof Refused<T> refused) {
+      return new Refused<>(refused.reasons());
+    }
+    return this instanceof NotFound<T> missing
+        ? new NotFound<>(missing.description())
+        : new KeyReused<>();
+  }
 
   /** Returns success with the result, or not found if there is none. */
   static <T> Outcome<T> of(Optional<T> result, String target) {

@@ -1,5 +1,7 @@
 package org.candour.application.common.command;
 
+import java.util.Optional;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.storage.Stored;
 
@@ -8,7 +10,12 @@ public sealed interface ScrutinyCommand extends CaseCommand {
   /** Records a scrutineer's note on a case. */
   @Stored("NoteScrutiny")
   @CommandLabel("Add a scrutiny note")
-  record NoteScrutiny(Note note, String text) implements ScrutinyCommand {}
+  record NoteScrutiny(Note note, String text, Optional<ChallengeSubject> about)
+      implements ScrutinyCommand {
+    public NoteScrutiny(Note note, String text) {
+      this(note, text, Optional.empty());
+    }
+  }
 
   /** Responds to the scrutineer's challenge with the given sequence number. */
   @Stored("AnswerChallenge")

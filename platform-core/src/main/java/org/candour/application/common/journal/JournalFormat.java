@@ -30,11 +30,13 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.SealedTypes;
 import org.candour.application.common.command.StoredNames;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.FileEvent;
@@ -43,6 +45,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.SamplingEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
 
@@ -133,6 +136,8 @@ public final class JournalFormat {
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
+            .addMixIn(ScrutinyEvent.ScrutinyNoted.class, ScrutinyNoteMixin.class)
+            .addMixIn(ScrutinyCommand.NoteScrutiny.class, ScrutinyNoteMixin.class)
             .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
@@ -211,6 +216,12 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Long> notice();
+  }
+
+  /** Omits a missing subject, to match notes written before the field existed. */
+  interface ScrutinyNoteMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<ChallengeSubject> about();
   }
 
   /** Omits the first layout, to match entries written before the field existed. */

@@ -25,6 +25,7 @@ import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Reason;
 
@@ -106,6 +107,7 @@ public final class RollingUpgrade {
         || (event instanceof ReviewEvent.ReviewOpened opened
             && opened.agency().isEmpty()
             && opened.answers().containsKey(Referrer.ORGANISATION))
+        || (event instanceof ScrutinyEvent.ScrutinyNoted noted && noted.about().isPresent())
         || (event instanceof ReportEvent.ReportSubmitted submitted
             && submitted.layout().isPresent());
   }

@@ -22,6 +22,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.PeriodReportStatus;
@@ -36,6 +37,13 @@ record LocatedReport(
 
   /** The matter of a report that has been started. */
   record Matter(CaseRow row, LoadedCase loaded, PeriodReportStatus status) {}
+
+  int countOpenChallenges() {
+    return matter
+        .map(Matter::loaded)
+        .map(loaded -> Challenges.in(loaded.caseFile(), loaded.assessment()).open().size())
+        .orElse(0);
+  }
 
   static Optional<LocatedReport> find(RequestContext request, ReportKey key) {
     return all(

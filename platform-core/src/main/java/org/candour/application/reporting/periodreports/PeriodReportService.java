@@ -38,8 +38,10 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Strictness;
 
 /**
  * Drafts, edits and sends the reports on a year or quarter. A report is started by opening its
@@ -276,6 +278,11 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     Optional<ReportDispatch> dispatch = read(user, key, ReportDispatch::of);
     if (dispatch.isEmpty()) {
       return new Outcome.NotFound<>("report");
+    }
+    // Checked before the PDF is attached, and also when the business unit sends it for its owner.
+    int challenges = read(user, key, LocatedReport::countOpenChallenges).orElse(0);
+    if (challenges > 0 && options.strictness() == Strictness.FULL) {
+      return new Outcome.Refused<>(List.of(Challenges.refusal(challenges)));
     }
     List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
     return refusal.isEmpty()

@@ -130,7 +130,7 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
               target.reference(),
               new ProgressCommand.DoStep(
                   step.review(), step.step(), Optional.empty(), Optional.empty(), Map.of()),
-              ready.get().options());
+              ready.get().options().with(options.strictness()));
     }
     if (outcome instanceof Outcome.Refused<?> refused) {
       return refused.reasons();

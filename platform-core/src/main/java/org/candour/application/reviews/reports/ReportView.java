@@ -12,11 +12,10 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.engine.Engine;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.reports.ReportStatus;
-import org.candour.engine.validation.Journal;
 
 /**
  * A review's report as shown to a reader.
@@ -110,7 +109,9 @@ public record ReportView(
 
   /** Whether a scrutineer's challenge has to be answered before it is sent for sign-off. */
   public boolean isChallenged() {
-    return Engine.hasUnansweredChallenge(Journal.of(caseView.history()));
+    return caseView.challenges().stream()
+        .map(VisibleChallenge::challenge)
+        .anyMatch(challenge -> challenge.isOpen() && challenge.concernsReport(review.review()));
   }
 
   /** Whether an edit by the reader leaves the report with them for sign-off. */

@@ -57,10 +57,10 @@ public record SamplePage(
   static SamplePage of(SampleView view, Caller caller) {
     SampleView.Row row = view.row();
     return new SamplePage(
-        SamplesPage.title(row),
+        SampleList.title(row),
         lines(view),
         method(view),
-        SamplesPage.withheld("this sample", List.of(row)),
+        SampleList.withheld("this sample", List.of(row)),
         view.repeated().map(Repeated::same).orElse(false),
         view.repeated().map(again -> repeated(view, again)).orElse(List.of()),
         view.cases().stream().map(c -> row(c, caller)).toList(),
@@ -71,7 +71,7 @@ public record SamplePage(
         row.population().isPresent()
             ? "The sampled cases should come first:"
             : "The sampled cases that you can see should be in this order:",
-        row.population().map(SamplesPage::cases).orElse(""),
+        row.population().map(SampleList::cases).orElse(""),
         view.populationHash().orElse(""),
         "/p/" + caller.user().partnership().value() + "/people/history#entry-" + row.sequence());
   }
@@ -81,25 +81,25 @@ public record SamplePage(
     List<AnswerLine> lines = new ArrayList<>();
     lines.add(new AnswerLine("Chosen by", row.by() + ", " + row.capacity()));
     lines.add(new AnswerLine("Chosen on", LondonTime.format(row.at())));
-    lines.add(new AnswerLine("Chosen from", SamplesPage.from(row)));
+    lines.add(new AnswerLine("Chosen from", SampleList.from(row)));
     lines.add(
         new AnswerLine(
-            "Size requested", row.size().map(s -> asked(s, view)).orElse(SamplesPage.NOT_SHOWN)));
+            "Size requested", row.size().map(s -> asked(s, view)).orElse(SampleList.NOT_SHOWN)));
     lines.add(new AnswerLine("Seed", row.seed()));
     if (view.repeated().isEmpty()) {
-      lines.add(new AnswerLine("Repeat check", SamplesPage.NOT_SHOWN));
+      lines.add(new AnswerLine("Repeat check", SampleList.NOT_SHOWN));
     }
     return lines;
   }
 
   private static String asked(int size, SampleView view) {
-    return SamplesPage.cases(size)
+    return SampleList.cases(size)
         + (view.drawn().orElse(size) < size ? ", which is more than were available" : "");
   }
 
   private static String method(SampleView view) {
     return "Each of the "
-        + view.row().population().map(SamplesPage::cases).orElse("cases")
+        + view.row().population().map(SampleList::cases).orElse("cases")
         + " was given a number: the SHA-256 hash of the seed, a space and the case"
         + " reference. The sample is "
         + (view.drawn().equals(Optional.of(1))
@@ -116,7 +116,7 @@ public record SamplePage(
           "Repeating the selection with the same seed gives the same "
               + view.drawn().orElseThrow()
               + " of "
-              + SamplesPage.cases(then)
+              + SampleList.cases(then)
               + ".");
     }
     List<String> sentences = new ArrayList<>();
@@ -129,11 +129,11 @@ public record SamplePage(
             + LondonTime.format(LondonTime.dayOf(view.row().at()))
             + ".");
     if (again.added() > 0) {
-      sentences.add(SamplesPage.cases(again.added()) + " added since.");
+      sentences.add(SampleList.cases(again.added()) + " added since.");
     }
     if (again.gone() > 0) {
       sentences.add(
-          SamplesPage.cases(again.gone())
+          SampleList.cases(again.gone())
               + " no longer eligible, because of a correction or because the case was"
               + " opened by mistake.");
     }

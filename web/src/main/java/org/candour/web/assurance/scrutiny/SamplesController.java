@@ -11,7 +11,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.assurance.scrutiny.SampleView;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
@@ -23,7 +25,6 @@ import org.candour.web.common.Link;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +37,14 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SamplesController extends AbstractController {
   @Inject ScrutinyService scrutinyService;
+  @Inject ScrutinyAuditService audits;
   @Inject PageClock clock;
 
+  /** The list is part of Audits. */
   @GET
   public Response list() {
-    Caller caller = caller();
-    return FormFlow.of(form -> page(caller))
-        .show(SampleForm.defaults(LondonTime.dayOf(clock.instant())));
+    require(scrutinyService.samples(user()).isPresent());
+    return PageResponses.redirectTo(WorkspaceUrls.audits(caller()) + "#samples");
   }
 
   @POST
@@ -75,16 +77,16 @@ public class SamplesController extends AbstractController {
         ScrutinyUrls.page(caller, page.title())
             .withBreadcrumbs(
                 Link.to("Scrutiny", ScrutinyUrls.reviews(caller)),
-                Link.to("Audit samples", ScrutinyUrls.samples(caller)))
+                Link.to("Audits", WorkspaceUrls.audits(caller)))
             .withBanner(FlashMessage.textFor(done)),
         page);
   }
 
   private FormPage page(Caller caller) {
     List<SampleView.Row> rows = scrutinyService.samples(user()).orElseThrow(NotFoundException::new);
-    return new FormPage(
-        "scrutiny/samples.vm",
-        ScrutinyUrls.page(caller, "Audit samples"),
-        SamplesPage.of(rows, caller));
+    return ScrutinyAuditListPage.inPartnership(
+        audits.workspace(caller.user()).orElseThrow(NotFoundException::new),
+        Optional.of(rows),
+        LondonTime.dayOf(clock.instant()));
   }
 }

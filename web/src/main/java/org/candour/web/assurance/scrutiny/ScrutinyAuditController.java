@@ -17,12 +17,10 @@ import java.util.Optional;
 import org.candour.application.assurance.scrutiny.EligibleCases;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
-import org.candour.application.assurance.scrutiny.ScrutinyReport;
-import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
-import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.time.LondonTime;
@@ -45,7 +43,7 @@ import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of a scrutineer's audits in one partnership: the sample, worksheets and report. */
+/** The pages of a scrutineer's audits in one partnership: their list, samples and worksheets. */
 @Path("p/{partnership}/scrutiny/audits")
 @Controller
 @RequestScoped
@@ -53,15 +51,14 @@ public class ScrutinyAuditController extends AbstractController {
   private static final Control<String> OWN_OPTION = Control.text("option");
   private static final Control<String> OWN_REASONS = Control.text(ScrutinyAuditEvent.OWN_REASONS);
   private static final Control<String> CONFLICT = Control.text("reason");
-  private static final Control<String> FINDINGS = Control.text(ScrutinyAuditEvent.FINDINGS);
-  private static final Control<String> CONCLUSIONS = Control.text(ScrutinyAuditEvent.CONCLUSIONS);
 
   @Inject ScrutinyAuditService audits;
+  @Inject ScrutinyService scrutinyService;
   @Inject PageClock clock;
 
   @GET
   public Response list() {
-    return FormFlow.of(form -> listPage()).show();
+    return FormFlow.of(form -> listPage()).show(SampleForm.defaults(today()));
   }
 
   @POST
@@ -78,16 +75,10 @@ public class ScrutinyAuditController extends AbstractController {
   }
 
   private FormPage listPage() {
-    ScrutinyWorkspace workspace = audits.workspace(user()).orElseThrow(NotFoundException::new);
-    Caller caller = workspace.caller();
-    List<Link> tabs =
-        caller.canSeeAccessLog()
-            ? ScrutinyUrls.tabs(caller, WorkspaceUrls.audits(caller))
-            : List.of();
-    return new FormPage(
-        "scrutiny/audits.vm",
-        WorkspaceUrls.page(caller, "Audits"),
-        ScrutinyAuditListPage.of(List.of(workspace), tabs, today()));
+    return ScrutinyAuditListPage.inPartnership(
+        audits.workspace(user()).orElseThrow(NotFoundException::new),
+        scrutinyService.samples(user()),
+        today());
   }
 
   @GET
@@ -205,63 +196,6 @@ public class ScrutinyAuditController extends AbstractController {
         .controls(OWN_OPTION, OWN_REASONS, CONFLICT);
   }
 
-  @GET
-  @Path("{reference}/report")
-  public Response report(
-      @QueryParam("edit") boolean edit, @QueryParam("done") @Nullable String done) {
-    ScrutinyReport report = openReport();
-    return FormFlow.of(form -> reportPage(report, form, edit, FlashMessage.textFor(done)))
-        .show(report.audit().work().map(ScrutinyReportPage::saved).orElseGet(FormData::empty));
-  }
-
-  /** Saves or submits the draft, according to {@code do}. */
-  @POST
-  @Path("{reference}/report")
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveReport(FormData data) {
-    long revision =
-        data.text("revision").matches("[0-9]{1,9}") ? Long.parseLong(data.text("revision")) : -1;
-    return data.is("do", "submit") ? submitReport(data, revision) : saveDraft(data, revision);
-  }
-
-  private Response submitReport(FormData data, long revision) {
-    ScrutinyAuditCommand command = new ScrutinyAuditCommand.SubmitScrutinyReport(revision, false);
-    return FormFlow.of(form -> reportPage(openReport(), form, false, ""))
-        .submit(
-            data,
-            options -> audits.execute(user(), reference, command, options),
-            audit ->
-                PageResponses.redirectTo(url(audit) + "/report", FlashMessage.AUDIT_SUBMITTED));
-  }
-
-  private Response saveDraft(FormData data, long revision) {
-    List<String> recommendations =
-        ScrutinyReportPage.recommendationFields(
-            data.after(ScrutinyAuditEvent.RECOMMENDATION).size());
-    ScrutinyAuditCommand command =
-        new ScrutinyAuditCommand.SaveScrutinyReport(
-            FINDINGS.find(data).orElse(""),
-            CONCLUSIONS.find(data).orElse(""),
-            recommendations.stream().map(data::text).toList(),
-            revision);
-    return FormFlow.of(form -> reportPage(openReport(), form, true, ""))
-        .controls(FINDINGS, CONCLUSIONS)
-        .controls(recommendations.stream().map(Control::text).toList())
-        .submit(
-            data,
-            options -> audits.execute(user(), reference, command, options),
-            audit ->
-                PageResponses.redirectTo(url(audit) + "/report", FlashMessage.AUDIT_DRAFT_SAVED));
-  }
-
-  private static FormPage reportPage(
-      ScrutinyReport report, FormView form, boolean editing, String banner) {
-    return new FormPage(
-        "scrutiny/report.vm",
-        below(report.audit(), "Audit report").withBanner(banner),
-        ScrutinyReportPage.of(report, form, editing));
-  }
-
   private ScrutinyAuditView openAudit() {
     return audits.view(user(), reference).orElseThrow(NotFoundException::new);
   }
@@ -270,11 +204,7 @@ public class ScrutinyAuditController extends AbstractController {
     return audits.worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
   }
 
-  private ScrutinyReport openReport() {
-    return audits.report(user(), reference).orElseThrow(NotFoundException::new);
-  }
-
-  private static Page below(ScrutinyAuditView audit, String title) {
+  static Page below(ScrutinyAuditView audit, String title) {
     return WorkspaceUrls.page(audit.caller(), title, Link.to(title(audit), url(audit)));
   }
 

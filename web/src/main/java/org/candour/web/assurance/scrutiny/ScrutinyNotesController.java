@@ -9,19 +9,25 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
+import org.candour.engine.challenges.ChallengeSubjects;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.challenges.ChallengeAnswerForm;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -41,54 +47,46 @@ public class ScrutinyNotesController extends AbstractController {
   @Inject CaseService caseService;
 
   @GET
-  public Response read(@QueryParam("done") @Nullable String done) {
-    return flow(openCase(), FlashMessage.textFor(done)).show();
+  public Response read(
+      @QueryParam("note") @Nullable String kind, @QueryParam("done") @Nullable String done) {
+    return flow(openCase(), FlashMessage.textFor(done))
+        .show(FormData.empty().with(KIND.name(), kind == null ? "" : kind));
   }
 
-  /** Adds a note, or answers the challenge whose sequence number is in the {@code place} field. */
+  /** Adds a note, or answers a challenge and returns to the page that showed it. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(FormData data) {
     CaseView view = openCase();
     FormFlow flow = flow(view, "").reloading(() -> flow(openCase(), ""));
-    String next = CaseHeader.url(view.caller(), reference) + "/scrutiny";
-    String challenge = data.text("place");
-    if (challenge.isEmpty()) {
-      return flow.controls(KIND, TEXT)
+    String here = CaseHeader.url(view.caller(), reference) + "/scrutiny";
+    if (ChallengeAnswerForm.isSent(data)) {
+      String next = DeclarationLinks.returnPath(view.caller(), data.text("next")).orElse(here);
+      return new ChallengeAnswerForm(caseService, user(), reference)
           .submit(
+              flow,
               data,
-              options ->
-                  caseService.execute(
-                      user(),
-                      reference,
-                      new ScrutinyCommand.NoteScrutiny(KIND.get(data), TEXT.get(data)),
-                      options),
-              next,
-              FlashMessage.RECORDED);
+              answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED));
     }
-    Control<String> answer =
-        text(ScrutinyNotesPage.answerField(challenge)).required("Enter the partnership’s response");
-    return flow.check(sent -> checkSequence(challenge))
-        .controls(answer)
-        .refusalAt("text", answer.name())
+    Map<String, ChallengeSubject> subjects =
+        new ChallengeSubjects(view.assessment())
+            .all().keySet().stream()
+                .collect(Collectors.toMap(ScrutinyNotesPage::subjectCode, subject -> subject));
+    Control<String> about =
+        Control.text("about")
+            .check(subjects::containsKey, "Select what you are challenging from the list");
+    return flow.controls(KIND, about, TEXT)
         .submit(
             data,
             options ->
                 caseService.execute(
                     user(),
                     reference,
-                    new ScrutinyCommand.AnswerChallenge(
-                        Long.parseLong(challenge), answer.get(data)),
+                    new ScrutinyCommand.NoteScrutiny(
+                        KIND.get(data), TEXT.get(data), about.find(data).map(subjects::get)),
                     options),
-            next,
+            here,
             FlashMessage.RECORDED);
-  }
-
-  /** The field is hidden, so its error links to no control. */
-  private static List<FieldError> checkSequence(String challenge) {
-    return challenge.matches("[0-9]{1,9}")
-        ? List.of()
-        : List.of(FieldError.input("", "That challenge is not part of this case"));
   }
 
   private static Control<String> text(String name) {

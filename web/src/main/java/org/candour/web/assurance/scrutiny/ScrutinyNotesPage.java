@@ -1,5 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -7,17 +8,18 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.challenges.ChallengeSubjects;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryPage;
 import org.candour.web.common.Link;
-import org.candour.web.meetings.ChallengeView;
 
 /**
  * View model of a scrutineer's notes on a case.
@@ -30,26 +32,12 @@ public record ScrutinyNotesPage(
     String action,
     List<NoteView> notes,
     boolean canAddNote,
-    List<Option> kinds) {
+    List<Option> kinds,
+    List<Option> subjects) {
 
-  /**
-   * One note.
-   *
-   * @param field the name of its answer field; empty if the user may not answer it
-   */
+  /** An observation, a finding or a challenge that was withdrawn. */
   public record NoteView(
-      long sequence,
-      String kind,
-      String colour,
-      String by,
-      String when,
-      String text,
-      List<AnswerView> answers,
-      boolean open,
-      String field) {}
-
-  /** The partnership's answer to a challenge. */
-  public record AnswerView(String by, String when, String text) {}
+      long sequence, String kind, String colour, String by, String when, String text) {}
 
   static ScrutinyNotesPage of(CaseView view) {
     return new ScrutinyNotesPage(
@@ -58,16 +46,31 @@ public record ScrutinyNotesPage(
         CaseHeader.url(view.caller(), view.reference()) + "/scrutiny",
         view.history().stream().flatMap(entry -> note(entry, view)).toList(),
         view.caller().scrutineer(),
-        Stream.of(Note.values()).map(kind -> new Option(code(kind), label(kind))).toList());
+        Stream.of(Note.values()).map(kind -> new Option(code(kind), label(kind))).toList(),
+        subjects(view.assessment()));
   }
 
   static String code(Note note) {
     return note.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Each challenge has its own field for the answer. */
-  static String answerField(String sequence) {
-    return "text-" + sequence;
+  static String subjectCode(ChallengeSubject subject) {
+    return subject.review() + ":" + subject.step().orElse("") + ":" + subject.section().orElse("");
+  }
+
+  private static List<Option> subjects(Assessment assessment) {
+    List<Option> options = new ArrayList<>();
+    new ChallengeSubjects(assessment)
+        .all()
+        .forEach(
+            (subject, name) -> {
+              String review = assessment.review(subject.review()).orElseThrow().type().name();
+              options.add(
+                  new Option(
+                      subjectCode(subject),
+                      assessment.reviews().size() > 1 ? name + " (" + review + ")" : name));
+            });
+    return options;
   }
 
   private static String label(Note note) {
@@ -90,12 +93,10 @@ public record ScrutinyNotesPage(
     if (!(entry.event() instanceof ScrutinyNoted noted)) {
       return Stream.empty();
     }
-    List<AnswerView> answers =
-        view.history().stream().flatMap(e -> answer(e, entry.sequence(), view)).toList();
     boolean withdrawn = new CorrectedEntry(entry, view.history()).withdrawn();
-    boolean open = noted.note() == Note.CHALLENGE && answers.isEmpty() && !withdrawn;
-    String field =
-        open && ChallengeView.mayAnswer(view) ? answerField(Long.toString(entry.sequence())) : "";
+    if (noted.note() == Note.CHALLENGE && !withdrawn) {
+      return Stream.empty();
+    }
     return Stream.of(
         new NoteView(
             entry.sequence(),
@@ -103,21 +104,7 @@ public record ScrutinyNotesPage(
             withdrawn ? "grey" : colour(noted.note()),
             by(entry, view),
             LondonTime.format(entry.metadata().recorded()),
-            text(noted.answers()),
-            answers,
-            open,
-            field));
-  }
-
-  private static Stream<AnswerView> answer(JournalEntry entry, long sequence, CaseView view) {
-    if (entry.event() instanceof ChallengeAnswered answered && answered.place() == sequence) {
-      return Stream.of(
-          new AnswerView(
-              by(entry, view),
-              LondonTime.format(entry.metadata().recorded()),
-              text(answered.answers())));
-    }
-    return Stream.empty();
+            text(noted.answers())));
   }
 
   private static String by(JournalEntry entry, CaseView view) {

@@ -41,7 +41,6 @@ final class ScrutinyUrls {
         new Link("Reviews", reviews(caller), activeTab.equals(reviews(caller))),
         new Link(
             "Audits", WorkspaceUrls.audits(caller), activeTab.equals(WorkspaceUrls.audits(caller))),
-        new Link("Audit samples", samples(caller), activeTab.equals(samples(caller))),
         Link.to(
             "Declined referrals",
             Urls.of("p", caller.user().partnership().value(), "referrals") + "?show=declined"),

@@ -31,7 +31,7 @@ public final class DeclarationLinks {
   }
 
   /** Accepts only a plain path in the caller's partnership, to prevent an open redirect. */
-  static Optional<String> returnPath(Caller caller, String next) {
+  public static Optional<String> returnPath(Caller caller, String next) {
     String partnership = Urls.of("p", caller.user().partnership().value());
     return Optional.of(next)
         .filter(

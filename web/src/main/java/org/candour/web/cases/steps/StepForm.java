@@ -27,6 +27,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
@@ -113,6 +114,7 @@ final class StepForm {
             caseUrl(),
             offer.label(),
             briefing(),
+            ChallengeList.atStep(view, target.review(), offer.step()),
             documents(errors),
             notice,
             choice(),

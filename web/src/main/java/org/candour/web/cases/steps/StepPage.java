@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
 import org.candour.web.reviews.documents.StepDocuments;
@@ -24,6 +25,7 @@ public record StepPage(
     String back,
     String heading,
     Briefing briefing,
+    ChallengeList challenges,
     StepDocuments documents,
     NoticePanel notice,
     Choice choice,

@@ -4,9 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeCard;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.FieldError;
 
 /**
@@ -19,14 +22,62 @@ public record SectionEditor(
     List<Entry> outline,
     Open section,
     List<Source> sources,
-    Map<String, String> destinations) {
+    Map<String, String> destinations,
+    ChallengeList challenges) {
 
   private static final String SECTION = "section-";
+
+  public SectionEditor(
+      String reportUrl,
+      List<Entry> outline,
+      Open section,
+      List<Source> sources,
+      Map<String, String> destinations) {
+    this(reportUrl, outline, section, sources, destinations, ChallengeList.NONE);
+  }
+
+  /** Returns the editor with the report's challenges, each shown at its section. */
+  public SectionEditor with(ChallengeList raised) {
+    return new SectionEditor(
+        reportUrl, marked(outline, raised), section, sources, destinations, raised);
+  }
+
+  /** Marks the sections that have a challenge to answer. */
+  public static List<Entry> marked(List<Entry> outline, ChallengeList raised) {
+    List<String> challenged =
+        raised.unanswered().cards().stream().map(ChallengeCard::section).toList();
+    return outline.stream()
+        .map(entry -> challenged.contains(entry.id()) ? entry.challenged() : entry)
+        .toList();
+  }
+
+  /** Returns the open section's challenges, and any to the whole report that await an answer. */
+  public List<ChallengeCard> challengesHere() {
+    return challenges.cards().stream()
+        .filter(card -> card.section().equals(section.id()) || isForWholeReport(card))
+        .toList();
+  }
+
+  public boolean isChallengedAsAWhole() {
+    return challenges.cards().stream().anyMatch(this::isForWholeReport);
+  }
+
+  private boolean isForWholeReport(ChallengeCard card) {
+    return card.isOpen() && outline.stream().noneMatch(entry -> entry.id().equals(card.section()));
+  }
 
   /** A line of the outline. */
   public record Entry(String id, String heading, List<SectionGap> gaps) {
 
     private static final int LONGEST_MARK = 60;
+
+    private Entry challenged() {
+      return new Entry(
+          id,
+          heading,
+          Stream.concat(Stream.of(new SectionGap("Challenge to answer", true)), gaps.stream())
+              .toList());
+    }
 
     /** Returns its first gap if that fits under the heading; empty if it has none. */
     public String mark() {
@@ -96,7 +147,7 @@ public record SectionEditor(
   }
 
   public boolean hasGaps() {
-    return outline.stream().anyMatch(entry -> !entry.gaps().isEmpty());
+    return isChallengedAsAWhole() || outline.stream().anyMatch(entry -> !entry.gaps().isEmpty());
   }
 
   public boolean hasOtherGap() {

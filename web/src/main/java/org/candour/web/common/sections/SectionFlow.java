@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.journal.HashChain;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.challenges.ChallengeAnswerForm;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -98,6 +100,39 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
             options -> saver.save(text, revision, options.withKey(Optional.empty())),
             saved -> next.apply(saved, withSaved(saved, data)),
             current -> conflict(current, data));
+  }
+
+  /** Whether the form holds an answer to a challenge, which {@link #answer} must handle first. */
+  public static boolean hasAnswer(FormData data) {
+    return ChallengeAnswerForm.isSent(data) || !ChallengeAnswerForm.unsent(data).isEmpty();
+  }
+
+  /**
+   * Saves the section, and sends the answer whose button was pressed. Any other answer stays in its
+   * box.
+   *
+   * @param reload reads the report again
+   */
+  public Response answer(
+      T report, FormData data, Saver<T> saver, ChallengeAnswerForm answers, Supplier<T> reload) {
+    List<FieldError> unsent = ChallengeAnswerForm.unsent(data);
+    return submit(
+        report,
+        data,
+        saver,
+        (saved, current) -> {
+          if (!ChallengeAnswerForm.isSent(data)) {
+            return form(saved).reject(current, unsent);
+          }
+          return answers.submit(
+              form(saved),
+              current,
+              answered ->
+                  unsent.isEmpty()
+                      ? PageResponses.redirectTo(
+                          editors.apply(saved).url(), FlashMessage.CHALLENGE_ANSWERED)
+                      : form(reload.get()).show(current));
+        });
   }
 
   private Response redirect(T report, FormData data) {

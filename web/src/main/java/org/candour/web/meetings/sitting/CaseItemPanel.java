@@ -12,7 +12,7 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
-import org.candour.web.meetings.ChallengeView;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.packs.PackPage;
 
@@ -25,7 +25,7 @@ import org.candour.web.meetings.packs.PackPage;
  * @param outcome empty while the item is open
  * @param caveats the reasons why the outcome cannot be treated as final
  * @param deferUrl where it is put on another meeting's agenda
- * @param challenges the scrutineer's unanswered challenges in the case
+ * @param challenges the scrutineer's challenges in the review, with their answers
  * @param canManage whether the user may record interests in it and invite guests to it
  */
 public record CaseItemPanel(
@@ -37,7 +37,7 @@ public record CaseItemPanel(
     String outcome,
     List<String> caveats,
     String deferUrl,
-    List<ChallengeView> challenges,
+    ChallengeList challenges,
     boolean canManage,
     List<Option> invited,
     List<Option> mayBeInvited) {
@@ -64,7 +64,8 @@ public record CaseItemPanel(
         outcome(view, item),
         view.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()),
         CaseHeader.stepsUrl(caseUrl, item.review()) + Urls.of(item.step(), "plan-meeting"),
-        ChallengeView.of(label.challenges(), caller, label.reference(), caller.canManageCases()),
+        ChallengeList.of(label.challenges(), caller, label.reference(), view.names())
+            .where(challenge -> challenge.concerns(item.review())),
         view.canRecordAttendance()
             && label.opens()
             && item.concluded().isEmpty()

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.domain.form.Option;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.SectionEditor;
 
@@ -34,6 +35,10 @@ public record PeriodEditorPage(
             .request()
             .filter(request -> request.author().equals(report.caller().user().person()))
             .isPresent());
+  }
+
+  public PeriodEditorPage with(ChallengeList challenges) {
+    return new PeriodEditorPage(report, editor.with(challenges), section, authors, awaitsReader);
   }
 
   static List<SectionEditor.Entry> outline(PeriodReportView report) {

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -32,6 +33,8 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeAnswerForm;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -58,6 +61,7 @@ public class PeriodReportController extends AbstractController {
 
   @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
+  @Inject CaseService caseService;
 
   /** Lists the reports, or redirects to the one that a matter produces. */
   @GET
@@ -95,7 +99,8 @@ public class PeriodReportController extends AbstractController {
             .filter(
                 entry -> report.canRequest() || report.section(entry.id()).orElseThrow().canWrite())
             .toList();
-    return showEditor(key, report, SectionEditor.firstGap(own), done);
+    return showEditor(
+        key, report, SectionEditor.firstGap(SectionEditor.marked(own, challenges(report))), done);
   }
 
   /** Sends the report for approval, after saving any section that is open in the editor. */
@@ -111,6 +116,9 @@ public class PeriodReportController extends AbstractController {
     if (report.section(id).isEmpty()) {
       return sendForApproval(FormFlow.of(form -> reportPage(report, null)), key, report, data);
     }
+    if (SectionFlow.hasAnswer(data)) {
+      return answerChallenge(key, report, id, data);
+    }
     SectionFlow<PeriodReportView> editor = editor(key, id, null);
     return editor.submit(
         report,
@@ -125,7 +133,7 @@ public class PeriodReportController extends AbstractController {
     return flow.refusals(
             reasons ->
                 reasons.stream()
-                    .map(reason -> SectionEditor.errorAt(reason, outline, List.of()))
+                    .map(reason -> SectionEditor.errorAt(reason, outline, List.of("challenge")))
                     .toList())
         .submit(
             data,
@@ -183,6 +191,9 @@ public class PeriodReportController extends AbstractController {
     ReportKey key = new ReportKey(type, period);
     PeriodReportView report = open(key);
     require(report.section(id).isPresent());
+    if (SectionFlow.hasAnswer(data)) {
+      return answerChallenge(key, report, id, data);
+    }
     SectionFlow<PeriodReportView> editor = editor(key, id, null);
     return data.is("do", "request")
         ? editor.submit(
@@ -191,6 +202,22 @@ public class PeriodReportController extends AbstractController {
             saver(key, id),
             (saved, form) -> requestSection(editor.form(saved), key, id, form))
         : editor.submit(report, data, saver(key, id));
+  }
+
+  private Response answerChallenge(
+      ReportKey key, PeriodReportView report, String id, FormData data) {
+    ChallengeAnswerForm answers =
+        new ChallengeAnswerForm(
+            caseService, user(), report.reference().orElseThrow(NotFoundException::new));
+    return editor(key, id, null).answer(report, data, saver(key, id), answers, () -> open(key));
+  }
+
+  private ChallengeList challenges(PeriodReportView report) {
+    return report
+        .reference()
+        .flatMap(matter -> caseService.view(user(), matter))
+        .map(ChallengeList::of)
+        .orElse(ChallengeList.NONE);
   }
 
   private Response requestSection(FormFlow flow, ReportKey key, String id, FormData data) {
@@ -233,17 +260,20 @@ public class PeriodReportController extends AbstractController {
 
   private SectionFlow<PeriodReportView> editor(ReportKey key, String id, @Nullable String done) {
     return new SectionFlow<>(
-        report -> PeriodEditorPage.editor(report, id),
+        report -> PeriodEditorPage.editor(report, id).with(challenges(report)),
         report ->
             new FormPage(
                 "periodreports/editor.vm",
                 layout(report, done),
-                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key, id))));
+                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key, id))
+                    .with(challenges(report))));
   }
 
   private FormPage reportPage(PeriodReportView report, @Nullable String done) {
     return new FormPage(
-        "periodreports/report.vm", layout(report, done), PeriodReportPage.of(report));
+        "periodreports/report.vm",
+        layout(report, done),
+        PeriodReportPage.of(report, challenges(report)));
   }
 
   private Page layout(PeriodReportView report, @Nullable String done) {

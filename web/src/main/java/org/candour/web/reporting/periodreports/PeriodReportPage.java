@@ -9,6 +9,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.sections.PassageView;
 
 /**
@@ -28,6 +29,7 @@ public record PeriodReportPage(
     String frozenOn,
     String startHref,
     String matterHref,
+    ChallengeList challenges,
     boolean canSend,
     boolean whole,
     List<Section> sections,
@@ -56,6 +58,10 @@ public record PeriodReportPage(
   }
 
   public static PeriodReportPage of(PeriodReportView report) {
+    return of(report, ChallengeList.NONE);
+  }
+
+  public static PeriodReportPage of(PeriodReportView report, ChallengeList challenges) {
     String base = Urls.of("p", report.caller().user().partnership().value());
     boolean started = report.reference().isPresent();
     return new PeriodReportPage(
@@ -73,6 +79,7 @@ public record PeriodReportPage(
                 + report.period().id()
             : "",
         matterUrl(report),
+        challenges,
         started && report.canEdit(),
         report.whole(),
         report.sections().stream().map(section -> section(report, section)).toList(),

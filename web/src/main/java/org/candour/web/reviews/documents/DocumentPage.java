@@ -22,6 +22,7 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.Question;
 
 /**
@@ -34,6 +35,7 @@ import org.candour.web.common.form.Question;
  */
 public record DocumentPage(
     CaseHeader head,
+    ChallengeList challenges,
     String name,
     String action,
     boolean draft,
@@ -91,6 +93,7 @@ public record DocumentPage(
             view.caller(), view.reference(), document.review(), document.document().id());
     return new DocumentPage(
         CaseHeader.of(view, "/report"),
+        ChallengeList.atStep(view, document.review(), document.document().step().id()),
         document.document().name(),
         url,
         document.latest().filter(DocumentPage::isDraft).isPresent(),

@@ -18,7 +18,6 @@ import java.util.Optional;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
-import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
@@ -33,7 +32,7 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.Control;
+import org.candour.web.common.challenges.ChallengeAnswerForm;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -52,9 +51,6 @@ public class ReportController extends AbstractController {
   private static final String REASON = "reason";
   private static final String CHAIR = "chair";
 
-  /** Followed by its sequence number, the field for the answer to a challenge. */
-  private static final String ANSWER = "challenge-";
-
   @Inject ReportService reportService;
   @Inject CaseService caseService;
 
@@ -71,7 +67,11 @@ public class ReportController extends AbstractController {
     }
     ReportView report = found.get();
     if (preview == null && ReportPage.stage(report) == ReportPage.Stage.EDIT) {
-      return editor(SectionEditor.firstGap(ReportEditorPage.outline(report)), done)
+      return editor(
+              SectionEditor.firstGap(
+                  SectionEditor.marked(
+                      ReportEditorPage.outline(report), ReportPage.challenges(report))),
+              done)
           .show(report, FormData.empty());
     }
     return whole(report, done)
@@ -213,50 +213,15 @@ public class ReportController extends AbstractController {
                 reference,
                 new ReportCommand.SaveReportSection(review, id, text, revision),
                 options);
-    if (!data.text("answer").isEmpty()) {
-      return editor.submit(
-          report,
-          data,
-          saver,
-          (saved, form) -> answerChallenge(editor.form(saved), saved, id, form));
-    }
-    List<FieldError> unsent = unsentAnswers(data);
-    if (!unsent.isEmpty()) {
-      return editor.submit(
-          report, data, saver, (saved, form) -> editor.form(saved).reject(form, unsent));
+    if (SectionFlow.hasAnswer(data)) {
+      return editor.answer(
+          report, data, saver, new ChallengeAnswerForm(caseService, user(), reference), this::open);
     }
     if (data.is("do", "submit")) {
       return editor.submit(
           report, data, saver, (saved, form) -> submit(editor.form(saved), saved, form));
     }
     return editor.submit(report, data, saver);
-  }
-
-  /** An answer cannot be changed once it is sent, so no other button sends or discards it. */
-  private static List<FieldError> unsentAnswers(FormData data) {
-    return data.after(ANSWER).stream()
-        .map(ANSWER::concat)
-        .filter(field -> !data.text(field).isEmpty())
-        .map(field -> FieldError.input(field, "Send your answer to the challenge, or delete it"))
-        .toList();
-  }
-
-  private Response answerChallenge(FormFlow flow, ReportView report, String id, FormData data) {
-    long challenge = numberOrZero(data.text("answer"));
-    Control<String> answer =
-        Control.narrative(ANSWER + challenge, "Your answer").required("Enter your answer");
-    return flow.controls(answer)
-        .refusalAt("text", answer.name())
-        .submit(
-            data,
-            options ->
-                caseService.execute(
-                    user(),
-                    reference,
-                    new ScrutinyCommand.AnswerChallenge(challenge, answer.get(data)),
-                    options),
-            url(report) + Urls.of("sections", id),
-            FlashMessage.RECORDED);
   }
 
   private String url(ReportView report) {

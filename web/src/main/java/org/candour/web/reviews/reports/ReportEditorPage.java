@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
-import org.candour.application.meetings.Challenge;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportView;
@@ -33,8 +32,6 @@ public record ReportEditorPage(
     SectionEditor editor,
     String draft,
     String warning,
-    List<Challenge> challenges,
-    boolean canAnswerChallenges,
     List<String> recommendations,
     boolean listsActions,
     boolean awaitsCheck,
@@ -52,8 +49,6 @@ public record ReportEditorPage(
         editor(report, id),
         section.draft().equals(section.text()) ? "" : section.draft(),
         warning(report),
-        Challenge.unanswered(view.history()),
-        Challenge.canAnswer(view),
         section.recommendations().stream().filter(withoutActions::contains).toList(),
         section.template().shows().contains(ReportTemplate.Listing.ACTIONS),
         section.isMissing() && !section.text().isBlank(),
@@ -79,29 +74,33 @@ public record ReportEditorPage(
       }
     }
     return new SectionEditor(
-        url,
-        outline(report),
-        new SectionEditor.Open(
-            id,
-            section.heading(),
-            section.hint().orElse(""),
-            section.text(),
-            section.revision(),
-            section.edit().map(act -> act.name() + ", " + LondonTime.format(act.at())).orElse(""),
-            report.canEdit(),
-            PassageView.of(section.listed())),
-        report.sources().stream()
-            .map(
-                source ->
-                    new SectionEditor.Source(
-                        source.id(),
-                        source.from(),
-                        source.about(),
-                        source.text(),
-                        source.quotation(),
-                        source.suits(id)))
-            .toList(),
-        destinations);
+            url,
+            outline(report),
+            new SectionEditor.Open(
+                id,
+                section.heading(),
+                section.hint().orElse(""),
+                section.text(),
+                section.revision(),
+                section
+                    .edit()
+                    .map(act -> act.name() + ", " + LondonTime.format(act.at()))
+                    .orElse(""),
+                report.canEdit(),
+                PassageView.of(section.listed())),
+            report.sources().stream()
+                .map(
+                    source ->
+                        new SectionEditor.Source(
+                            source.id(),
+                            source.from(),
+                            source.about(),
+                            source.text(),
+                            source.quotation(),
+                            source.suits(id)))
+                .toList(),
+            destinations)
+        .with(ReportPage.challenges(report));
   }
 
   private static String warning(ReportView report) {

@@ -12,6 +12,7 @@ import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.sections.PassageView;
 
@@ -30,7 +31,7 @@ public record ReportPage(
     String stage,
     SignOffPanel signOff,
     boolean outdated,
-    boolean challenged,
+    ChallengeList challenges,
     long submission,
     String dueDate,
     String sentOn,
@@ -67,7 +68,7 @@ public record ReportPage(
         stage(report).name(),
         SignOffPanel.of(report),
         report.outdated(),
-        report.isChallenged(),
+        challenges(report),
         report.submission().orElse(0L),
         dueDate(report),
         sentOn(report),
@@ -89,7 +90,7 @@ public record ReportPage(
   }
 
   public boolean hasGaps() {
-    return challenged || sections.stream().anyMatch(section -> !section.gaps().isEmpty());
+    return isChallenged() || sections.stream().anyMatch(section -> !section.gaps().isEmpty());
   }
 
   static String dueDate(ReportView report) {
@@ -114,5 +115,14 @@ public record ReportPage(
       return Stage.SIGN;
     }
     return report.canEdit() && report.status().awaitedChair().isEmpty() ? Stage.EDIT : Stage.WAIT;
+  }
+
+  public boolean isChallenged() {
+    return !challenges.unanswered().cards().isEmpty();
+  }
+
+  static ChallengeList challenges(ReportView report) {
+    return ChallengeList.of(report.caseView())
+        .where(challenge -> challenge.concernsReport(report.review().review()));
   }
 }

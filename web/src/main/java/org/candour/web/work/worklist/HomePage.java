@@ -172,7 +172,7 @@ public record HomePage(
           List.of(
               telephone,
               policy,
-              new FirstStep("Choose a sample of cases", base + "/scrutiny/samples", " to review."));
+              new FirstStep("Choose a sample of cases", base + "/scrutiny/audits", " to review."));
       case CHAIR, MEMBER ->
           List.of(
               telephone,

@@ -126,9 +126,10 @@ class SamplePagesTest {
         .flow(
             form ->
                 new FormPage(
-                    "scrutiny/samples.vm",
+                    "scrutiny/audits.vm",
                     ScrutinyUrls.page(caller, "Samples"),
-                    SamplesPage.of(rows, caller)));
+                    new ScrutinyAuditListPage(
+                        List.of(), List.of(), List.of(SampleList.of(rows, caller)))));
   }
 
   private static String list(Caller caller, List<SampleView.Row> rows) {

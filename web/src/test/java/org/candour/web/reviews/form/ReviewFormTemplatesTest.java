@@ -11,6 +11,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.FormFrame;
 import org.candour.web.reviews.documents.DocumentPage;
 import org.junit.jupiter.api.DisplayName;
@@ -35,6 +36,7 @@ class ReviewFormTemplatesTest {
     DocumentPage page =
         new DocumentPage(
             CaseHeader.of(CASE, "/report"),
+            ChallengeList.NONE,
             "Report",
             "/action",
             true,

@@ -6,7 +6,6 @@ import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Link;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 
 /**
@@ -15,21 +14,15 @@ import org.candour.web.reporting.comparison.PartnershipComparisonPage;
  * @param canChoose whether the user may draw one
  * @param withheld a note that some figures are hidden from the user; empty if none are
  */
-public record SamplesPage(
-    List<Link> tabs,
-    boolean canChoose,
-    String action,
-    SampleForm sampleForm,
-    String withheld,
-    List<Row> rows) {
+public record SampleList(
+    boolean canChoose, String action, SampleForm sampleForm, String withheld, List<Row> rows) {
   static final String NOT_SHOWN = "Not available to you";
 
   public record Row(
       String href, String title, String when, String by, String population, String seed) {}
 
-  static SamplesPage of(List<SampleView.Row> rows, Caller caller) {
-    return new SamplesPage(
-        ScrutinyUrls.tabs(caller, ScrutinyUrls.samples(caller)),
+  static SampleList of(List<SampleView.Row> rows, Caller caller) {
+    return new SampleList(
         caller.scrutineer(),
         ScrutinyUrls.samples(caller),
         new SampleForm(caller.framework()),

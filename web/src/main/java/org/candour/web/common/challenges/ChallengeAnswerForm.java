@@ -1,0 +1,54 @@
+package org.candour.web.common.challenges;
+
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.function.Function;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.QuestionControls;
+
+/** Takes the answer to a challenge, from any form that shows its card. */
+public record ChallengeAnswerForm(CaseService cases, TenantUser user, String reference) {
+  /** Followed by a challenge's sequence number, the field for its answer. */
+  static final String FIELD = "challenge-";
+
+  private static final String BUTTON = "answer";
+
+  /** Whether the user pressed "Send answer". */
+  public static boolean isSent(FormData data) {
+    return !data.text(BUTTON).isEmpty();
+  }
+
+  /** An answer is final, so no other button sends or discards it. */
+  public static List<FieldError> unsent(FormData data) {
+    return data.after(FIELD).stream()
+        .filter(number -> !data.is(BUTTON, number))
+        .map(FIELD::concat)
+        .filter(field -> !data.text(field).isEmpty())
+        .map(field -> FieldError.input(field, "Send your answer to the challenge, or delete it"))
+        .toList();
+  }
+
+  public Response submit(FormFlow flow, FormData data, Function<CaseView, Response> next) {
+    long challenge = QuestionControls.numberOrZero(data.text(BUTTON));
+    Control<String> answer =
+        Control.narrative(FIELD + challenge, "Your answer").required("Enter your answer");
+    return flow.controls(answer)
+        .refusalAt("text", answer.name())
+        .submit(
+            data,
+            options ->
+                cases.execute(
+                    user,
+                    reference,
+                    new ScrutinyCommand.AnswerChallenge(challenge, answer.get(data)),
+                    options),
+            next);
+  }
+}
