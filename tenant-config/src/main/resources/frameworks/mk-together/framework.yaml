@@ -1626,7 +1626,7 @@ reviews:
 
   adult-rapid-review:
     name: Rapid Review (adult)
-    concept: adult review
+    concept: rapid review
     rule: MK-G-02
     says: In an adult's case, threshold agreement and a rapid review come before any Safeguarding Adult Review. There is no notification stage.
     cites: Thresholds, Appendix 2
@@ -2084,7 +2084,7 @@ reviews:
 
   domestic-homicide-rapid-review:
     name: Rapid Review (domestic homicide)
-    concept: domestic abuse death review
+    concept: rapid review
     rule: MK-G-03
     says: In a domestic homicide case, a referral and a rapid review come before the full review.
     cites: Thresholds, Appendix 3
