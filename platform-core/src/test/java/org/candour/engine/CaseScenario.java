@@ -31,6 +31,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -130,6 +131,14 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
         .on("Wed 11 Mar 2026 14:00")
         .by(PeopleFixtures.MANAGER)
         .does(decides(option, fullPanel()));
+  }
+
+  /** The business unit answered the challenge in the latest entry. */
+  CaseScenario challengeAnswered() {
+    return by(PeopleFixtures.MANAGER)
+        .does(
+            new ScrutinyEvent.ChallengeAnswered(
+                caseFile.journal().size(), Map.of("text", new Value.Text("We looked again."))));
   }
 
   public CaseScenario on(String time) {

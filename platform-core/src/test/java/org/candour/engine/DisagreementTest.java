@@ -129,6 +129,7 @@ class DisagreementTest {
               .decided("review")
               .by(PeopleFixtures.SCRUTINEER)
               .does(answers("scrutiny", "challenge"))
+              .challengeAnswered()
               .by(PeopleFixtures.DIRECTOR)
               .does(disagree());
 

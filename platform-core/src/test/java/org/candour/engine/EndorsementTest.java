@@ -98,9 +98,14 @@ class EndorsementTest {
     }
 
     @Test
-    void is_answered_by_a_new_decision_which_is_put_to_the_scrutineer_again() {
+    void is_answered_before_a_new_decision_which_is_put_to_the_scrutineer_again() {
+      assertEquals(
+          List.of("A challenge from the scrutineer needs a response."),
+          CaseScenario.messages(
+              challenged.by(PeopleFixtures.MANAGER).isRefused(decides("nothing", fullPanel()))));
       CaseScenario answered =
           challenged
+              .challengeAnswered()
               .on("Mon 16 Mar 2026 9:00")
               .by(PeopleFixtures.MANAGER)
               .does(decides("nothing", fullPanel()));
@@ -130,6 +135,7 @@ class EndorsementTest {
     void may_be_made_again_on_the_new_decision() {
       CaseScenario twice =
           challenged
+              .challengeAnswered()
               .on("Mon 16 Mar 2026 9:00")
               .by(PeopleFixtures.MANAGER)
               .does(decides("review", fullPanel()))

@@ -228,7 +228,8 @@ class EscalationPathTest {
               .by(PeopleFixtures.CHIEF)
               .does(settles("review"))
               .by(PeopleFixtures.SCRUTINEER)
-              .does(CaseScenario.answers("scrutiny", "challenge"));
+              .does(CaseScenario.answers("scrutiny", "challenge"))
+              .challengeAnswered();
 
       assertEquals(
           List.of(

@@ -29,10 +29,10 @@ import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.ChallengeSubject;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -153,9 +153,9 @@ class ChallengeTest {
   }
 
   @Test
-  void can_be_answered_after_its_author_and_the_reports_have_left() {
+  void can_be_answered_after_its_scrutineer_and_the_author_have_left() {
     TenantUser scrutineer = appoint("sam-ford", new HoldsPost("safeguarding-scrutineer"));
-    TenantUser author = appoint("jo-lane", new HoldsSeat("delivery", "health"));
+    TenantUser author = user("mk-together", "dev-sandhu");
     startReportFor(2013);
     done(
         casework
@@ -193,31 +193,26 @@ class ChallengeTest {
   }
 
   private static void leave(TenantUser leaver) {
-    String appointment =
+    List<JournalEntry> journal =
         casework
             .scrutinyAudits()
             .queries()
             .find(
                 UNIT,
                 ReadKind.CASE,
-                request ->
-                    Journal.of(PartnershipJournal.of(request).journal().entries())
-                        .active(AppointmentEvent.Appointed.class)
-                        .filter(made -> made.person().equals(leaver.person()))
-                        .findFirst())
-            .orElseThrow()
-            .appointment();
-    done(
-        casework
-            .people()
-            .execute(
-                UNIT,
+                request -> Optional.of(PartnershipJournal.of(request).journal().entries()))
+            .orElseThrow();
+    Journal.of(journal)
+        .active(AppointmentEvent.Appointed.class)
+        .filter(made -> made.person().equals(leaver.person()))
+        .map(
+            made ->
                 new AppointmentCommand.EndAppointment(
-                    appointment,
+                    made.appointment(),
                     Optional.empty(),
                     AppointmentEvent.AppointmentEnded.Because.LEFT,
-                    Optional.empty()),
-                NOW));
+                    Optional.empty()))
+        .forEach(ending -> done(casework.people().execute(UNIT, ending, NOW)));
     fixture.advance(Duration.ofSeconds(1));
   }
 

@@ -102,18 +102,24 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
             Concern.EXTENDED,
             days(entries, k -> k.isActive() && k.event() instanceof Extended),
             Concern.UNANSWERED,
-            Collections.nCopies(
-                countUnanswered(review, challenges),
-                review.opened().day())));
+            Collections.nCopies(countUnanswered(review, challenges), review.opened().day())));
   }
 
   /** A decision that the scrutineer sent back is already among the challenges. */
-private static int countUnanswered(ReviewStatus review, List<Challenge> open) {
-Predicate<StepStatus> challenged = step -> open.stream().anyMatch(challenge -> !challenge.isNote() && challenge.concerns(review.review(), step.step()));
-return count(open, challenge -> challenge.concerns(review.review())) + count(review.steps(), step -> step.state() == StepStatus.State.RETURNED && !challenged.test(step));
-}
+  private static int countUnanswered(ReviewStatus review, List<Challenge> open) {
+    Predicate<StepStatus> challenged =
+        step ->
+            open.stream()
+                .anyMatch(
+                    challenge ->
+                        !challenge.isNote() && challenge.concerns(review.review(), step.step()));
+    return count(open, challenge -> challenge.concerns(review.review()))
+        + count(
+            review.steps(),
+            step -> step.state() == StepStatus.State.RETURNED && !challenged.test(step));
+  }
 
-private static <T> int count(List<T> all, Predicate<T> condition) {
+  private static <T> int count(List<T> all, Predicate<T> condition) {
     return (int) all.stream().filter(condition).count();
   }
 

@@ -21,6 +21,7 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PartnershipId;
@@ -180,9 +181,17 @@ final class MiltonKeynesChildFixture {
                       "scrutineer",
                       "challenges",
                       Map.of("challenge", text("Invented challenge."))));
-      case 3 -> path.by("mk-together-team").does(decision(path));
-      default -> path.by("mk-together-team").does(fact("normally-resident", yes()));
+      case 3 -> answerChallenge(path);
+      default -> path.by("mk-together-team").does(decision(path));
     }
+  }
+
+  /** Answers the challenge in the latest entry. */
+  static void answerChallenge(CaseDriver path) {
+    path.by("mk-together-team")
+        .does(
+            new ScrutinyEvent.ChallengeAnswered(
+                path.journal().size(), Map.of("text", text("Invented answer."))));
   }
 
   private static JournalEvent decision(CaseDriver path) {

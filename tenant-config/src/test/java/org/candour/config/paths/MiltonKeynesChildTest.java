@@ -117,6 +117,7 @@ class MiltonKeynesChildTest {
           .does(
               path.answers(
                   "scrutineer", "challenges", Map.of("challenge", text("Invented challenge."))));
+      MiltonKeynesChildFixture.answerChallenge(path);
       assertEquals(State.MET, path.step("recommendation").state());
       path.by("mk-together-team")
           .does(path.decides("lcrp", meeting, "recommendation", "lcspr", DECISION, ayes()));

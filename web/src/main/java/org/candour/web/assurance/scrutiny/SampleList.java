@@ -7,7 +7,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Link;
 
 /**
  * View model of the samples drawn so far, with the form for drawing one.
