@@ -886,6 +886,9 @@ components:
       properties:
         standing: { description: "The id of the standing item in the framework." }
         shows: { description: "The actions that are taken under this item. List them with `GET /actions`." }
+    ItemContent:
+      x-record: org.candour.api.meetings.business.ItemContentResponse
+      description: What a case or matter passed to the body with an item. Text that may identify a person is left out.
     MotionVoter:
       x-record: org.candour.api.meetings.business.BusinessResponse$VoterResponse
     Motion:
@@ -951,14 +954,15 @@ components:
           take-back-duty: "#/components/schemas/TakeBackDuty"
           erase: "#/components/schemas/Erase"
     DoDuty:
-      description: Records the duty as done. Sent by its owner, or reported by the business unit on their behalf.
+      description: Records the duty as done. Sent by its owner, or reported by the business unit on their behalf. From version 2026-12-30, a duty that opens a matter can only be reported, with the date of the work.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do]
           properties:
             do: { type: string, enum: [do-duty] }
-            note: { type: string, maxLength: 20000, description: A note of the outcome. }
+            note: { type: string, maxLength: 20000, description: "What was done, and where the evidence can be found. Required from version 2026-12-30." }
+            covers: { type: string, format: date, description: "For a duty that is met by a report on a period, any day of that period. Required from version 2026-12-30." }
     TakeBackDuty:
       description: Withdraws an entry recorded by mistake. It stays in the journal but no longer counts.
       allOf:
@@ -1251,12 +1255,19 @@ components:
         often: { description: "The frequency, as text." }
         tells: { description: The recipients of the outcome. }
         mayRecord: { description: Whether the caller may record the duty as done. }
-        opens: { description: The type of matter in which the work is done. Finishing one meets the duty. }
+        opens: { description: The type of matter in which the work is done. Finishing one, or sending its report, meets the duty. }
+    DutyWork:
+      x-record: org.candour.api.meetings.StandingDutyResponse$WorkResponse
+      description: A matter that met the duty.
+      properties:
+        covers: { description: The last day of the period that its report covers. }
     DutyDone:
       x-record: org.candour.api.meetings.StandingDutyResponse$DoneResponse
       properties:
         place: { description: The sequence number of its journal entry. }
-        note: { description: A note of the outcome. }
+        note: { description: The evidence. }
+        covers: { description: The last day of the period that the report covers. }
+        gaps: { description: What a client of an earlier version left out. }
     AgendaItem:
       x-record: org.candour.api.meetings.AgendaItemResponse
       properties:

@@ -1562,12 +1562,12 @@ examples:
       - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
 
   course-surveys:
-    name: A survey sent before three months have passed is flagged, and managers are surveyed after participants
+    name: A survey sent before three months have passed is still owed, and managers are surveyed after participants
     rules: [DU-H-22]
     from: course
     rows:
       - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2027-02-27, do: participants-survey }, then: { marked: { note: [DU-H-22] } } }
+      - { when: { at: 2027-02-27, do: participants-survey }, then: { steps: { participants-survey: open, managers-survey: waits }, marked: { note: [DU-H-22] } } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
   multi-agency-course-entered:
@@ -1586,7 +1586,7 @@ examples:
     rows:
       - { then: { due: { DU-H-22: "2026-11-10, not before 2026-11-10" }, steps: { participants-survey: open, managers-survey: waits } } }
       - { when: { at: 2026-11-10, do: participants-survey }, then: { marked: { note: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2026-11-09, do: participants-survey }, then: { marked: { note: [DU-H-22] } } }
+      - { when: { at: 2026-11-09, do: participants-survey }, then: { steps: { participants-survey: open }, marked: { note: [DU-H-22] } } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
 # Confidentiality

@@ -559,7 +559,7 @@ examples:
     from: other-form
     given: [{ endorse: method-endorsed, outcome: endorsed }]
     rows:
-      - { when: { do: other-review-started, answers: { independent-lead: Ann Example } }, then: { steps: { other-publication: open } } }
+      - { when: { do: other-review-started, answers: { independent-lead: Ann Example } }, then: { steps: { malr-draft: open, findings: waits, other-publication: waits } } }
       - { when: { do: other-review-started, without: independent-lead }, then: { marked: { note: none } } }
 
   method-chosen:
@@ -984,6 +984,21 @@ examples:
     rows:
       - { then: { steps: { scr-published: not asked, other-published: not asked } } }
       - { when: { do: scr-published, why: It is of wide interest. }, then: { refused: [ST-G-02] } }
+
+  another-form-is-reviewed:
+    name: A review in another form has a report, findings and an action plan, even if it is not published
+    rules: [ST-I-07, ST-P-02]
+    from: other-form
+    given: [{ reach: other-publication }]
+    rows:
+      - { when: { do: other-publication, answer: withhold }, then: { steps: { malr-sign-off: met, findings: open, findings-reported: waits, action-plan-circulated: waits, chronologies: not asked } } }
+
+  learning-review-has-no-publication-choice:
+    name: The Board is not asked whether to publish a Multi-Agency Learning Review
+    rules: [ST-P-02]
+    from: plan-circulated
+    rows:
+      - { then: { steps: { other-publication: not asked, other-published: not asked } } }
 
   another-form-may-be-published:
     name: The Board chooses whether to publish a review in another form

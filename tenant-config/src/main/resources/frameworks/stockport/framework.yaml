@@ -11,7 +11,8 @@ changes: >-
   become guidance. A case has one due date, the next panel in the calendar. No one is asked to confirm what the record shows: that
   chronologies were combined, that a review was carried out, or what the attached terms of reference say. One notice gives the findings
   to the Board and the Implementation and Training Sub Groups. Further meetings and taking the learning forward are guidance, not tasks.
-  The referral asks the child's name first. No decision, endorsement or statutory notice is removed.
+  The referral asks the child's name first. A review in another form has a report, findings and an action plan, as a learning review does.
+  No decision, endorsement or statutory notice is removed.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -756,36 +757,9 @@ reviews:
         after one of: [{ method-endorsed: endorsed }, { chair-decision: other-form }]
         rule: ST-I-04
         set by case: The policy does not set a deadline.
-        guidance: ["Follow the methodology that the Independent Chair agreed. An independent author or chair may be commissioned."]
+        guidance: ["Follow the methodology that the Independent Chair agreed. An independent author or chair may be commissioned.", "The report, findings and action plan then follow the steps of a learning review."]
         asks:
           independent-lead: { name: Who is the independent author or chair?, hint: Leave this blank if none has been commissioned., takes: person }
-      other-publication:
-        duty: Publication of the review considered
-        task: Consider whether to publish the review
-        done: Publication of the review considered
-        who: board-chair
-        after: [other-review-started]
-        newly required: yes
-        rule: ST-P-02
-        says: The Board does not have to publish a review in another form, but may choose to.
-        cites: Policy, Referrals
-        level: refuse
-        assumed: The Independent Chair records the Board's choice.
-        answers: { publish: Publish it, withhold: Do not publish it }
-        guidance: ["The Board does not have to publish this review, but may choose to in the spirit of openness."]
-        asks:
-          publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-P-02 }
-        set by case: The policy does not set a deadline.
-      other-published:
-        duty: Review published
-        task: Publish the review
-        done: Review published
-        who: head-of-safeguarding
-        stage: Publication
-        after: [{ other-publication: publish }]
-        rule: ST-P-02
-        publishes: { as: review }
-        set by case: The policy does not set a deadline.
       agency-checks:
         duty: Agency checks completed
         task: Confirm whether your agency was involved
@@ -933,10 +907,10 @@ reviews:
         done: Draft report submitted
         who: head-of-safeguarding
         stage: Review
-        after: [discussion]
+        after one of: [discussion, other-review-started]
         newly required: yes
         rule: ST-G-09
-        guidance: ["Set out the key findings, any good practice, and what practice needs to change and how. The report is not published."]
+        guidance: ["Set out the key findings, any good practice, and what practice needs to change and how. The report of a Multi-Agency Learning Review is not published."]
         asks:
           review-report:
             name: Review report or case summary
@@ -970,7 +944,7 @@ reviews:
         makes: recommendations
         in place of: [what-must-change, how]
         each says how: yes
-        phase: Multi-Agency Learning Review, findings
+        phase: Learning review, findings
         stage: Review
         after: [discussion, { malr-sign-off: signed-off }]
         rule: ST-I-07
@@ -1035,13 +1009,41 @@ reviews:
         level: remind
         tells: training-sub-group
         replaced by: the record
+      other-publication:
+        duty: Publication of the review considered
+        task: Consider whether to publish the review
+        done: Publication of the review considered
+        who: board-chair
+        after: [{ malr-sign-off: signed-off }]
+        after one of: [other-review-started]
+        newly required: yes
+        rule: ST-P-02
+        says: The Board does not have to publish a review in another form, but may choose to.
+        cites: Policy, Referrals
+        level: refuse
+        assumed: The Independent Chair records the Board's choice.
+        answers: { publish: Publish it, withhold: Do not publish it }
+        guidance: ["The Board does not have to publish this review, but may choose to in the spirit of openness."]
+        asks:
+          publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-P-02 }
+        set by case: The policy does not set a deadline.
+      other-published:
+        duty: Review published
+        task: Publish the review
+        done: Review published
+        who: head-of-safeguarding
+        stage: Publication
+        after: [{ other-publication: publish }]
+        rule: ST-P-02
+        publishes: { as: review, document: review-report }
+        set by case: The policy does not set a deadline.
       action-plan-circulated:
         duty: Action plan circulated
         task: Circulate the action plan
         done: Action plan circulated
         who: performance-manager
         makes: actions
-        phase: Multi-Agency Learning Review, action plan
+        phase: Learning review, action plan
         stage: Actions
         after: [findings]
         rule: ST-N-01

@@ -55,7 +55,8 @@ public class RecurringDutyCompletionTest {
   }
 
   private static JournalEvent done(String duty) {
-    return new DutyEvent.DutyDone(duty, Map.of());
+    return new DutyEvent.DutyDone(
+        duty, Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("See the minutes.")));
   }
 
   private static List<String> statuses(MeetingScenario in) {

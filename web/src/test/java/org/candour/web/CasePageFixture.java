@@ -687,6 +687,7 @@ public final class CasePageFixture {
                         BusinessSitting.of(bodyFile, status, item, NOW),
                         List.of(),
                         Optional.empty(),
+                        List.of(),
                         List.of()))
             .toList();
     return new BusinessView(

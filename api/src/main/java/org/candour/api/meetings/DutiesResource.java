@@ -58,7 +58,7 @@ public class DutiesResource extends AbstractResource {
     return RESPONSES.toResponse(
         command instanceof DutyCommand.TakeBackDuty takesBack
             ? dutyService.withdraw(user, takesBack, options)
-            : dutyService.recordDone(user, (DutyCommand.DoDuty) command, options));
+            : dutyService.recordDone(user, (DutyCommand.Completion) command, options));
   }
 
   /** The duties, ordered by the body they belong to. */

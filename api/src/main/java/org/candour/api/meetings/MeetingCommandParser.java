@@ -56,7 +56,9 @@ public final class MeetingCommandParser {
       new TreeMap<>(
           Map.of(
               "do-duty",
-                  (json, duty) -> new DutyCommand.DoDuty(duty, json.optionalNarrative("note")),
+                  (json, duty) ->
+                      DutyCommand.Completion.of(
+                          duty, json.optionalNarrative("note"), json.optionalDay("covers")),
               "take-back-duty",
                   (json, duty) -> new DutyCommand.TakeBackDuty(duty, json.sequenceNumber("place")),
               "erase", (json, duty) -> ErasureCommandParser.read(json)));

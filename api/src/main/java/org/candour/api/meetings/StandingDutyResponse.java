@@ -1,5 +1,6 @@
 package org.candour.api.meetings;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.problem.RuleResponse;
@@ -11,6 +12,7 @@ import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.ReportPeriod;
 
 /**
  * A standing duty outside any review, with its status.
@@ -31,15 +33,25 @@ public record StandingDutyResponse(
     List<RecurringObligationResponse> standing,
     List<DoneResponse> done,
     boolean mayRecord,
-    Optional<String> opens) {
+    Optional<String> opens,
+    List<WorkResponse> work) {
+
+  /** A matter that met the duty. {@code covers} is the last day of a report's period. */
+  public record WorkResponse(String reference, LocalDate on, Optional<LocalDate> covers) {}
 
   /**
    * A recorded completion.
    *
    * @param place the sequence number of its journal entry
-   * @param note the result
+   * @param note the evidence
    */
-  public record DoneResponse(long place, EventTime happened, String by, Optional<String> note) {
+  public record DoneResponse(
+      long place,
+      EventTime happened,
+      String by,
+      Optional<String> note,
+      Optional<LocalDate> covers,
+      List<String> gaps) {
     static DoneResponse of(JournalEntry entry) {
       return new DoneResponse(
           entry.sequence(),
@@ -47,7 +59,9 @@ public record StandingDutyResponse(
           entry.metadata().by().person().value(),
           Optional.ofNullable(entry.event().answers().get(DutyDone.NOTE))
               .map(Value::open)
-              .map(Value::displayText));
+              .map(Value::displayText),
+          ((DutyDone) entry.event()).coveredUntil(),
+          BodyView.gaps(entry));
     }
   }
 
@@ -72,6 +86,12 @@ public record StandingDutyResponse(
             .map(DoneResponse::of)
             .toList(),
         view.mine().contains(duty.id()),
-        duty.opens());
+        duty.opens(),
+        view.completedWork(duty.id()).stream()
+            .map(
+                work ->
+                    new WorkResponse(
+                        work.reference(), work.day(), work.period().map(ReportPeriod::last)))
+            .toList());
   }
 }

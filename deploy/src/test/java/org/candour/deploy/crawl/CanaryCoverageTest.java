@@ -214,7 +214,7 @@ class CanaryCoverageTest {
               + " WithdrawVersion PolicySent PolicyApproved PolicyReturned PolicyWithdrawn"
               + " ReadingConfirmed",
           "The office calendar and recurring duties, which belong to no case",
-          "CloseDays OpenDays AnswerDays DaysClosed DaysOpened DaysAnswered DoDuty DutyDone",
+          "CloseDays OpenDays AnswerDays DaysClosed DaysOpened DaysAnswered DoDuty DoDutyForPeriod DutyDone",
           "A webhook's URL or a sample's random seed",
           "TellProgram ProgramTold DrawSample SampleDrawn TakeScrutinySample ScrutinySampleTaken",
           "Writes the same FactsRecorded event as a referral, which has a canary",

@@ -41,6 +41,10 @@ final class CaseListeners {
               new AgendaRaiser(context)
                   .listUnchangedResults(update.caseId(), update.after(), update.appended()),
           (context, update) ->
+              new AgendaRaiser(context)
+                  .listHandovers(
+                      update.caseId(), update.after(), update.journal(), update.appended()),
+          (context, update) ->
               ReportNotifier.enqueue(context, update.caseId(), update.appended(), update.journal()),
           CaseListeners::enqueueWebhooks);
 

@@ -1,14 +1,18 @@
 package org.candour.application.meetings;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.meetings.RecurringObligation;
 
 /**
@@ -21,6 +25,7 @@ import org.candour.engine.meetings.RecurringObligation;
  * @param agenda the framework's agenda items for all months
  * @param done the entries that record a duty as done and have not been withdrawn, newest first
  * @param notCounted the entries that were withdrawn or reported without effect, newest first
+ * @param work the matters in which each duty is done, by duty, for those who may read its notes
  * @param mine the duties that the viewer may record as done
  * @param names the names of the people mentioned in the entries
  * @param tag the version tag, which changes with every entry in the body's journal
@@ -35,6 +40,7 @@ public record BodyView(
     List<AgendaItem> agenda,
     List<JournalEntry> done,
     List<JournalEntry> notCounted,
+    Map<String, List<DutyWork>> work,
     List<String> mine,
     Map<String, String> names,
     String tag) {
@@ -45,6 +51,7 @@ public record BodyView(
     agenda = List.copyOf(agenda);
     done = List.copyOf(done);
     notCounted = List.copyOf(notCounted);
+    work = Map.copyOf(work);
     mine = List.copyOf(mine);
     names = Map.copyOf(names);
   }
@@ -64,5 +71,28 @@ public record BodyView(
   public static boolean canWithdraw(Caller caller, JournalEntry entry) {
     return caller.canActForOthers()
         || entry.metadata().by().person().equals(caller.user().person());
+  }
+
+  /** A matter that met a duty. {@code period} is the one that a report covers. */
+  public record CompletedWork(String reference, LocalDate day, Optional<ReportPeriod> period) {}
+
+  /** Returns the matters that met a duty, newest first. */
+  public List<CompletedWork> completedWork(String duty) {
+    return work.getOrDefault(duty, List.of()).stream()
+        .filter(matter -> matter.reference().isPresent() && !matter.done().isEmpty())
+        .map(
+            matter ->
+                new CompletedWork(
+                    matter.reference().orElseThrow(), matter.done().get(0), matter.period()))
+        .sorted(Comparator.comparing(CompletedWork::day).reversed())
+        .toList();
+  }
+
+  /** Says what a client of a released API version left out of a completion. */
+  public static List<String> gaps(JournalEntry entry) {
+    return entry.verdict().marks().stream()
+        .filter(flag -> flag.kind() == EntryFlag.Kind.GAP)
+        .map(EntryFlag::says)
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.meetings;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,12 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.meetings.BodyFile;
 
 /** Commands and queries for recurring duties outside any review. */
@@ -57,15 +60,29 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
 
   /** Records that a duty was done. */
   public Outcome<BodyView> recordDone(
-      TenantUser user, DutyCommand.DoDuty command, CommandOptions options) {
-    Map<String, Value> answers = new HashMap<>();
-    command.note().ifPresent(note -> answers.put(DutyEvent.DutyDone.NOTE, new Value.Text(note)));
+      TenantUser user, DutyCommand.Completion command, CommandOptions options) {
     return write(
         user,
         command,
         command.duty(),
         options,
-        appending(new DutyEvent.DutyDone(command.duty(), answers)));
+        (handler, journal) ->
+            appending(toEvent(command, handler.change().caller().framework()))
+                .apply(handler, journal));
+  }
+
+  private static JournalEvent toEvent(DutyCommand.Completion command, Framework framework) {
+    Map<String, Value> answers = new HashMap<>();
+    command.note().ifPresent(note -> answers.put(DutyEvent.DutyDone.NOTE, new Value.Text(note)));
+    if (command instanceof DutyCommand.DoDutyForPeriod report) {
+      LocalDate last =
+          Optional.ofNullable(framework.duties().get(report.duty()))
+              .flatMap(framework::reportFor)
+              .map(template -> template.periodContaining(report.covers()).last())
+              .orElse(report.covers());
+      answers.put(DutyEvent.DutyDone.COVERS, new Value.Moment(new OnDate(last)));
+    }
+    return new DutyEvent.DutyDone(command.duty(), answers);
   }
 
   /** Withdraws the record that a duty was done. */

@@ -2,12 +2,14 @@ package org.candour.application.meetings;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
@@ -39,40 +41,67 @@ public final class MatterFollowUp {
     if (matter.isEmpty()) {
       return false;
     }
+    updateDuties(context, matter.get().type().id());
+    return list(context, waitingIn(context.request(), row, matter.get()).toList());
+  }
+
+  /** Recalculates the recurring duties whose work is done in this type of matter. */
+  public static void updateDuties(CommandContext context, String type) {
     RecurringDutyCalculator duties =
         new RecurringDutyCalculator(
             context.partnership(), context.tx(), context.data(), context.now());
     context.caller().framework().duties().values().stream()
-        .filter(duty -> duty.opens().equals(Optional.of(matter.get().type().id())))
+        .filter(duty -> duty.opens().equals(Optional.of(type)))
         .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
         .distinct()
         .forEach(
             body ->
                 duties.rebuildDeadlines(
                     body, context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body))));
-    return listEscalated(context, row, matter.get());
   }
+
+  /** A decision in a matter that belongs on a body's next agenda, and is on none. */
+  public record Waiting(CaseRow row, String review, Step step) {}
 
   /** Lists the matters that wait for a meeting of the body, and returns whether there were any. */
   static boolean listWaiting(CommandContext context, String body) {
-    boolean listed = false;
-    for (ReviewType type : context.caller().framework().matterTypes()) {
-      if (escalations(type).noneMatch(step -> bodyOf(step).equals(body))) {
-        continue;
-      }
-      for (CaseRow row :
-          context
-              .tx()
-              .repository(MatterRepository.class)
-              .ofType(context.partnership(), type.id())) {
-        if (row.status().equals("open")) {
-          Optional<ReviewStatus> matter =
-              context.data().cases().load(row, context.now()).assessment().matter();
-          listed |= matter.isPresent() && listEscalated(context, row, matter.get());
-        }
-      }
-    }
-    return listed;
+    return list(context, waiting(context.request(), body));
+  }
+
+  /**
+   * Returns the decisions that wait for a meeting of the body, in the matters that the caller
+   * reads.
+   */
+  public static List<Waiting> waiting(RequestContext request, String body) {
+    return request.caller().framework().matterTypes().stream()
+        .filter(type -> escalations(type).anyMatch(step -> bodyOf(step).equals(body)))
+        .flatMap(
+            type ->
+                request
+                    .tx()
+                    .repository(MatterRepository.class)
+                    .ofType(request.partnership(), type.id())
+                    .stream())
+        .filter(row -> row.status().equals("open"))
+        .flatMap(
+            row ->
+                request.data().cases().load(row, request.now()).assessment().matter().stream()
+                    .flatMap(matter -> waitingIn(request, row, matter)))
+        .filter(waiting -> bodyOf(waiting.step()).equals(body))
+        .toList();
+  }
+
+  private static Stream<Waiting> waitingIn(
+      RequestContext request, CaseRow row, ReviewStatus matter) {
+    return escalations(matter.type())
+        .filter(
+            step ->
+                matter
+                    .step(step.id())
+                    .filter(status -> status.state() == StepStatus.State.OPEN)
+                    .isPresent())
+        .filter(step -> !isListed(request, row, step) && request.reads(row.id(), matter.review()))
+        .map(step -> new Waiting(row, matter.review(), step));
   }
 
   private static Stream<Step> escalations(ReviewType type) {
@@ -83,19 +112,10 @@ public final class MatterFollowUp {
     return ((Owner.OfBody) step.owner()).body();
   }
 
-  private static boolean listEscalated(CommandContext context, CaseRow row, ReviewStatus matter) {
+  private static boolean list(CommandContext context, List<Waiting> decisions) {
     boolean listed = false;
-    for (Step step : escalations(matter.type()).toList()) {
-      boolean waits =
-          matter
-              .step(step.id())
-              .filter(status -> status.state() == StepStatus.State.OPEN)
-              .isPresent();
-      if (!waits
-          || isListed(context, row, step)
-          || !context.request().reads(row.id(), matter.review())) {
-        continue;
-      }
+    for (Waiting waiting : decisions) {
+      Step step = waiting.step();
       Optional<MeetingRow> next = nextMeeting(context, bodyOf(step));
       if (next.isPresent()) {
         MeetingCommandHandler handler =
@@ -105,7 +125,7 @@ public final class MatterFollowUp {
         handler.handle(
             next.get().meeting(),
             handler.journal(),
-            new AgendaCommand.ListItem(row.reference(), matter.review(), step.id()));
+            new AgendaCommand.ListItem(waiting.row().reference(), waiting.review(), step.id()));
         listed = true;
       }
     }
@@ -113,9 +133,9 @@ public final class MatterFollowUp {
   }
 
   /** An item that a past meeting did not decide is listed again. */
-  private static boolean isListed(CommandContext context, CaseRow row, Step step) {
-    Instant today = LondonTime.startOf(LondonTime.dayOf(context.now()));
-    return context.tx().meetings().ofCase(context.partnership(), row.id()).stream()
+  private static boolean isListed(RequestContext request, CaseRow row, Step step) {
+    Instant today = LondonTime.startOf(LondonTime.dayOf(request.now()));
+    return request.tx().meetings().ofCase(request.partnership(), row.id()).stream()
         .filter(
             listed ->
                 listed.item().step().equals(Optional.of(step.id()))

@@ -6,7 +6,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.PartnershipData;
@@ -27,10 +29,8 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
-import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -39,9 +39,9 @@ import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.DutyHistory;
+import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.RecurringObligation;
-import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -96,6 +96,9 @@ public record RecurringDutyCalculator(
             .orElse(List.of()),
         done(visible, true),
         done(visible, false),
+        member
+            ? duties.stream().collect(Collectors.toMap(RecurringDuty::id, this::work))
+            : Map.of(),
         duties.stream().filter(d -> canDo(framework, by, d)).map(RecurringDuty::id).toList(),
         data.names(),
         JournalWriter.tag(journal.head()).hex());
@@ -157,47 +160,18 @@ public record RecurringDutyCalculator(
             .orElse(known);
     for (RecurringDuty duty : duties(framework, body).toList()) {
       if (duty.opens().isPresent()) {
-        own = own.withDone(duty.id(), finished(duty.opens().get()));
+        own = own.withDone(duty.id(), work(duty).stream().flatMap(DutyWork::times).toList());
       }
     }
     return dependsOnCases(framework, body) ? own.withCases(framework, openCases()) : own;
   }
 
-  /**
-   * Returns the days on which matters of a type were finished. One that a decision closed early is
-   * not.
-   */
-  private List<LocalDate> finished(String type) {
-    if (framework()
-        .flatMap(version -> version.pathway(type))
-        .filter(found -> ScrutinyRules.of(found).applies())
-        .isPresent()) {
-      return scrutinised(type);
-    }
-    return tx.repository(MatterRepository.class).ofType(partnership, type).stream()
-        .filter(row -> row.status().equals("concluded"))
-        .flatMap(row -> data.cases().load(row, now).assessment().matter().stream())
-        .filter(matter -> matter.closed().isEmpty())
-        .flatMap(matter -> matter.ended().stream())
-        .map(ending -> ending.when().day())
+  private List<DutyWork> work(RecurringDuty duty) {
+    return duty.opens().stream()
+        .flatMap(type -> tx.repository(MatterRepository.class).ofType(partnership, type).stream())
+        .map(row -> data.cases().load(row, now))
+        .flatMap(matter -> DutyWork.of(matter.assessment(), matter.journal().entries()).stream())
         .toList();
-  }
-
-  /**
-   * A scrutineer's duty is met by their report or one-to-one, however long the board then takes.
-   */
-  private List<LocalDate> scrutinised(String type) {
-    List<LocalDate> days = new ArrayList<>();
-    for (CaseRow row : tx.repository(MatterRepository.class).ofType(partnership, type)) {
-      if (!row.status().equals(JournalWriter.MISTAKE)) {
-        List<JournalEntry> journal = data.cases().load(row, now).journal().entries();
-        days.addAll(Diary.oneToOnes(journal));
-        journal.stream()
-            .filter(entry -> entry.event() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted)
-            .forEach(entry -> days.add(entry.metadata().happened().day()));
-      }
-    }
-    return days;
   }
 
   private static boolean dependsOnCases(Framework framework, String body) {
@@ -255,7 +229,13 @@ public record RecurringDutyCalculator(
         dutyStatuses(framework, body, history).stream()
             .flatMap(
                 recurring ->
-                    row(recurring, recurring.id(), state(recurring, body, history)).stream());
+                    row(
+                        recurring,
+                        recurring.id(),
+                        isUnderWay(framework, recurring)
+                            ? DueRow.DORMANT
+                            : state(recurring, body, history))
+                        .stream());
     tx.journals().begin(partnership, Ids.ofBody(body), "body");
     tx.dueDates()
         .replace(
@@ -267,6 +247,13 @@ public record RecurringDutyCalculator(
         || Optional.ofNullable(framework.bodies().get(body))
             .filter(constitution -> !constitution.meetings().isEmpty())
             .isPresent();
+  }
+
+  /** Once the work has begun, its own steps are the tasks. */
+  private boolean isUnderWay(Framework framework, RecurringObligation recurring) {
+    return Stream.ofNullable(framework.duties().get(recurring.id()))
+        .flatMap(duty -> work(duty).stream())
+        .anyMatch(work -> work.isUnderWayFor(recurring.expected().by()));
   }
 
   /** A group that has never met in the service keeps its diary somewhere else. */

@@ -34,6 +34,7 @@ import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.pathway.RetentionRules;
@@ -556,5 +557,10 @@ public record Framework(
                 Stream.concat(
                     definition.seat(seat).map(Seat::eligibility).stream(),
                     Stream.of(definition.eligibility())));
+  }
+
+  /** Returns the report on a period by which a recurring duty is met, if it opens one. */
+  public Optional<PeriodReportTemplate> reportFor(RecurringDuty duty) {
+    return duty.opens().flatMap(this::pathway).flatMap(PeriodReportTemplate::of);
   }
 }

@@ -28,4 +28,9 @@ public record RecurringDuty(
     tells = List.copyOf(tells);
     frequencies = List.copyOf(frequencies);
   }
+
+  /** Returns the name for task lists. */
+  public String taskName() {
+    return TaskNames.of(name);
+  }
 }

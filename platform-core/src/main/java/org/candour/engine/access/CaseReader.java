@@ -2,7 +2,6 @@ package org.candour.engine.access;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -277,7 +276,8 @@ final class CaseReader {
   boolean monitorsActions(String reviewId) {
     return assessment.review(reviewId).stream()
         .anyMatch(
-            review -> duties(review).anyMatch(duty -> !decisionsBefore(review, duty).isEmpty()));
+            review ->
+                duties(review).anyMatch(duty -> !review.decisionsBefore(duty.step()).isEmpty()));
   }
 
   boolean ownsAction(String action) {
@@ -294,7 +294,8 @@ final class CaseReader {
             .filter(step -> step.state() == StepStatus.State.MET)
             .filter(step -> wasNotified(review, step.step()));
     return Stream.concat(notices, duties(review))
-        .flatMap(step -> decisionsBefore(review, step).stream())
+        .flatMap(step -> review.decisionsBefore(step.step()).stream())
+        .map(decision -> decision.step().id())
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -303,21 +304,6 @@ final class CaseReader {
         && notice.recipients().stream()
             .anyMatch(
                 told -> new RecipientResolver(caseFile, assessment, review).includes(told, person));
-  }
-
-  /** Earlier decisions, such as a panel's recommendation to the chair, are deliberations. */
-  private static List<String> decisionsBefore(ReviewStatus review, StepStatus step) {
-    ReviewType type = review.type();
-    List<String> made =
-        review.steps().stream()
-            .filter(other -> other.step() instanceof Step.Decision)
-            .filter(other -> other.state() == StepStatus.State.MET)
-            .map(other -> other.step().id())
-            .filter(id -> type.precedes(id, step.step().id()))
-            .toList();
-    return made.stream()
-        .filter(id -> made.stream().noneMatch(later -> type.precedes(id, later)))
-        .toList();
   }
 
   private ReviewAgencies agencies(ReviewStatus review) {

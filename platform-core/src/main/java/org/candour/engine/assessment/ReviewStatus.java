@@ -271,4 +271,23 @@ public record ReviewStatus(
                 status.step() instanceof Step.Obligation duty
                     && duty.requests().equals(Optional.of(returnsStep)));
   }
+
+  /**
+   * Returns the decisions whose outcome a step passes on. Earlier ones, such as a panel's
+   * recommendation to the chair, are deliberations.
+   */
+  public List<StepStatus> decisionsBefore(Step step) {
+    List<StepStatus> made =
+        steps.stream()
+            .filter(other -> other.step() instanceof Step.Decision)
+            .filter(other -> other.state() == StepStatus.State.MET)
+            .filter(other -> type.precedes(other.step().id(), step.id()))
+            .toList();
+    return made.stream()
+        .filter(
+            decision ->
+                made.stream()
+                    .noneMatch(later -> type.precedes(decision.step().id(), later.step().id())))
+        .toList();
+  }
 }

@@ -7,6 +7,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
@@ -28,6 +29,9 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
   void checkCompleted(EventTime when) {
     for (StepDeadline due : status.due()) {
       checkEarly(due, when, "happened");
+      if (tooEarly(due, when).isPresent() && staysOwedIfEarly(due)) {
+        result.leaveOwed(due.rule(), "This was done too early, so it must be done again.");
+      }
       if (passed(due, when)) {
         flagLate(due, when);
       }
@@ -63,6 +67,21 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
                       "Corrected to a date that the procedure does not allow."
                           + (usesPersonalFact(due) ? LEFT_OUT : " " + reason.message())));
     }
+  }
+
+  /**
+   * A waiting period whose rule only warns lets a duty be recorded early, but that does not meet
+   * it. A publication is the exception, because it cannot be done again.
+   */
+  private boolean staysOwedIfEarly(StepDeadline due) {
+    return due.rule().level().compareTo(Enforcement.WARN) >= 0
+        && status.step() instanceof Step.Obligation duty
+        && duty.publishes().isEmpty()
+        && duty.limits().stream()
+            .anyMatch(
+                limit ->
+                    limit.rule().equals(due.rule())
+                        && limit.shape() instanceof TimeLimitShape.NotBefore);
   }
 
   private boolean passed(StepDeadline due, EventTime when) {

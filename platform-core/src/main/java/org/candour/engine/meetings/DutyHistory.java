@@ -64,15 +64,11 @@ public record DutyHistory(
     return new DutyHistory(Map.of(), Map.of(), List.of(), List.of());
   }
 
-  /** Returns a copy in which a duty was also carried out on these days. */
-  public DutyHistory withDone(String duty, List<LocalDate> days) {
+  /** Returns a copy in which a duty was also carried out at these times. */
+  public DutyHistory withDone(String duty, List<Occurrences.Time> times) {
     Map<String, List<Occurrences.Time>> all = new HashMap<>(done);
     all.put(
-        duty,
-        Stream.concat(
-                done.getOrDefault(duty, List.of()).stream(),
-                days.stream().map(Occurrences.Time::on))
-            .toList());
+        duty, Stream.concat(done.getOrDefault(duty, List.of()).stream(), times.stream()).toList());
     return new DutyHistory(meetings, all, occasions, live, begins);
   }
 
@@ -104,7 +100,10 @@ public record DutyHistory(
         }
       } else if (known.isActive() && known.event() instanceof DutyDone dutyDone) {
         done.computeIfAbsent(dutyDone.duty(), d -> new ArrayList<>())
-            .add(Occurrences.Time.on(known.happened().day()));
+            .add(
+                Occurrences.Time.covering(
+                    known.happened().day(),
+                    dutyDone.coveredUntil().orElse(known.happened().day())));
       }
     }
     return new DutyHistory(Map.of(body, held), done, List.of(), List.of());

@@ -9,12 +9,14 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -37,7 +39,7 @@ record DutyValidator(
     ValidationResult result) {
 
   private static final Field NOTE =
-      new Field(DutyDone.NOTE, "Outcome", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+      new Field(DutyDone.NOTE, "Evidence", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
   /** Returns whether the event is allowed in a journal that belongs to no body. */
   static boolean isAboutDuties(JournalEvent event) {
@@ -57,8 +59,48 @@ record DutyValidator(
     Optional.ofNullable(dutyDone.answers().get(DutyDone.NOTE))
         .flatMap(NOTE::validate)
         .ifPresent(result::addViolation);
+    requireEvidence(dutyDone, duty.get());
+    validatePeriod(dutyDone, duty.get());
     rejectDuplicate(dutyDone, duty.get());
     flagIfLate(dutyDone, duty.get());
+  }
+
+  /** Work that is done in the service meets its duty without this entry. */
+  private void requireEvidence(DutyDone dutyDone, RecurringDuty duty) {
+    if (BusinessEvent.text(dutyDone, DutyDone.NOTE).isBlank()) {
+      result.addStrictRefusal(
+          Reason.input(DutyDone.NOTE, "Enter what was done and where the evidence can be found."),
+          "Recorded without evidence.");
+    }
+    if (duty.opens().isPresent() && proposal.basis() != EntryBasis.REPORT) {
+      result.addStrictRefusal(
+          Reason.input(
+                  "happened", "“" + duty.name() + "” is completed by doing the work in Candour.")
+              .withRemedy("If it was done elsewhere, record it as a past event with the date."),
+          "Recorded without the date on which the work was done.");
+    }
+  }
+
+  private void validatePeriod(DutyDone dutyDone, RecurringDuty duty) {
+    Optional<PeriodReportTemplate> report = framework.reportFor(duty);
+    Optional<LocalDate> covered = dutyDone.coveredUntil();
+    if (report.isEmpty()) {
+      result.addViolation(
+          covered.map(
+              day -> Reason.input(DutyDone.COVERS, "This task is not a report on a period.")));
+    } else if (covered.isEmpty()) {
+      result.addStrictRefusal(
+          Reason.input(DutyDone.COVERS, "Select the period that the report covers."),
+          "Recorded without the period that the report covers.");
+    } else if (report
+        .get()
+        .periodContaining(covered.get())
+        .first()
+        .isAfter(proposal.happened().day())) {
+      result.addViolation(
+          Reason.input(
+              DutyDone.COVERS, "Select a period that had begun when the report was sent."));
+    }
   }
 
   private PersonId person() {
@@ -101,7 +143,10 @@ record DutyValidator(
         effectiveEntries()
             .filter(known -> known.happened().day().equals(day))
             .anyMatch(
-                known -> known.event() instanceof DutyDone d && d.duty().equals(dutyDone.duty()));
+                known ->
+                    known.event() instanceof DutyDone d
+                        && d.duty().equals(dutyDone.duty())
+                        && d.coveredUntil().equals(dutyDone.coveredUntil()));
     if (alreadyRecorded) {
       result.addViolation(
           Reason.integrity(

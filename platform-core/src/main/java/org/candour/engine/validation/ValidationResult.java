@@ -139,6 +139,12 @@ public final class ValidationResult {
     marks.add(new EntryFlag(EntryFlag.Kind.NOTE, rule.map(r -> r.id().value()), message));
   }
 
+  /** Records the entry without effect, although its rule refuses nothing. */
+  public void leaveOwed(Rule rule, String message) {
+    waits = true;
+    marks.add(new EntryFlag(EntryFlag.Kind.BREACH, Optional.of(rule.id().value()), message));
+  }
+
   /** Makes the entry ineffective until it is confirmed. */
   public void waits(String message) {
     waits = true;

@@ -97,7 +97,7 @@ public record ErasureTargets(Sql sql) {
             + " union all select cast(m.meeting as binary) from meeting m, subject b"
             + " where m.partnership = reply.partnership and b.partnership = reply.partnership"
             + " and b.id = ? and b.kind = 'body') or partnership = ?"
-            + " and operation in ('DoDuty', 'TakeBackDuty', 'Erase')"
+            + " and operation in ('DoDuty', 'DoDutyForPeriod', 'TakeBackDuty', 'Erase')"
             + " and exists (select 1 from subject d where d.partnership = reply.partnership"
             + " and d.id = ? and d.kind = 'body')");
     // saved forms other than drafts are encrypted with keys that only browsers hold and cannot be

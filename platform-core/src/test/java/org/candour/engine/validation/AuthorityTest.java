@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.DutyEvent;
@@ -90,7 +91,11 @@ class AuthorityTest {
       MeetingScenario done =
           of(new FrameworkHistory(List.of(before, since)), BodyFile.NO_BODY)
               .by(PeopleFixtures.SCRUTINEER)
-              .reports(BEFORE, new DutyEvent.DutyDone("audit", Map.of()));
+              .reports(
+                  BEFORE,
+                  new DutyEvent.DutyDone(
+                      "audit",
+                      Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("See the minutes."))));
       JournalEvent back = CaseScenario.withdraws(1);
       assertTrue(forOthers(done.by(PeopleFixtures.DIRECTOR).isRefusedToReport(BEFORE, back)));
       assertEquals(

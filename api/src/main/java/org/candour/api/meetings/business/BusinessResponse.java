@@ -49,7 +49,8 @@ public record BusinessResponse(
       List<String> interests,
       List<MotionResponse> motions,
       Optional<OutcomeResponse> outcome,
-      List<ActionResponse> actions) {}
+      List<ActionResponse> actions,
+      List<ItemContentResponse> content) {}
 
   /** A voter. The ballot is absent in the list of those who may vote. */
   public record VoterResponse(String person, String seat, Optional<Ballot> ballot) {}
@@ -136,7 +137,8 @@ public record BusinessResponse(
                         action.description(),
                         action.owner(),
                         action.by()))
-            .toList());
+            .toList(),
+        ItemContentResponse.all(shown.content()));
   }
 
   private static MotionResponse motion(BusinessView.Motion motion) {

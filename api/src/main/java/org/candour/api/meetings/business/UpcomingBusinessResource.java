@@ -78,7 +78,8 @@ public class UpcomingBusinessResource extends AbstractResource {
                           line.title(),
                           line.reference(),
                           line.meeting(),
-                          line.startsAt()))
+                          line.startsAt(),
+                          ItemContentResponse.all(line.content())))
               .toList(),
           kinds);
     }
@@ -89,5 +90,6 @@ public class UpcomingBusinessResource extends AbstractResource {
       String title,
       Optional<String> reference,
       Optional<String> meeting,
-      Optional<EventTime> startsAt) {}
+      Optional<EventTime> startsAt,
+      List<ItemContentResponse> content) {}
 }

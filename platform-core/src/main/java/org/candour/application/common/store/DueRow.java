@@ -27,6 +27,9 @@ public record DueRow(
   /** The state of a target date, which is never overdue. */
   public static final String AIM = "target";
 
-  /** The state of a group's recurring work until the group first meets. It is nobody's task. */
+  /**
+   * The state of recurring work that is nobody's task: its group has not met, or it has begun in a
+   * matter.
+   */
   public static final String DORMANT = "dormant";
 }

@@ -31,11 +31,37 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.BusinessItem;
+import org.candour.engine.meetings.Handover;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
 /** Puts a case or matter on a body's next agenda, in the transaction that changed the case. */
 public record AgendaRaiser(CommandContext context) {
+
+  /** Raises an item with each body that a newly completed duty tells. */
+  public void listHandovers(
+      String caseId,
+      Assessment assessment,
+      List<JournalEntry> journal,
+      List<JournalEntry> appended) {
+    if (appended.stream().noneMatch(entry -> entry.event() instanceof ProgressEvent.StepDone)) {
+      return;
+    }
+    List<Handover> all = Handover.in(assessment, journal);
+    for (Handover handover : all) {
+      if (handover.entry().sequence() >= appended.get(0).sequence()) {
+        List<String> same =
+            all.stream().filter(handover::isSameStepAs).map(Handover::itemId).toList();
+        ItemRaised raised =
+            item(handover.itemId(), caseId, handover.step().name(), Optional.empty());
+        handover.bodies().stream()
+            .map(Owner.OfBody::body)
+            .filter(body -> context.caller().framework().body(body).isPresent())
+            .forEach(body -> raise(body, raised, item -> same.contains(item.id())));
+      }
+    }
+  }
 
   /** Lists the case under each standing item whose step the new entries complete. */
   public void listCompletedSteps(
@@ -137,6 +163,13 @@ public record AgendaRaiser(CommandContext context) {
    * reads the title, so it must not quote the case.
    */
   private void raise(String body, String caseId, String title, Optional<String> standing) {
+    raise(
+        body,
+        item(Ids.next(context.now()), caseId, title, standing),
+        item -> item.details().title().equals(title));
+  }
+
+  private void raise(String body, ItemRaised raised, Predicate<BusinessItem> same) {
     String subject = Ids.ofBody(body);
     PartnershipData.StoredJournal journal =
         context.data().journal(JournalSubject.ofBody(body), subject);
@@ -144,8 +177,8 @@ public record AgendaRaiser(CommandContext context) {
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
     boolean pending =
         agenda.all().stream()
-            .filter(item -> item.caseId().equals(Optional.of(caseId)) && !item.isTaken())
-            .filter(item -> item.details().title().equals(title))
+            .filter(item -> item.caseId().equals(raised.caseId()) && !item.isTaken())
+            .filter(same)
             .anyMatch(
                 item ->
                     item.meeting()
@@ -155,17 +188,6 @@ public record AgendaRaiser(CommandContext context) {
     if (pending) {
       return;
     }
-    Map<String, Value> answers = Map.of(BusinessEvent.TITLE, new Value.Text(title));
-    JournalEvent raised =
-        new ItemRaised(
-            Optional.empty(),
-            Ids.next(context.now()),
-            Optional.empty(),
-            false,
-            Optional.of(caseId),
-            standing,
-            Optional.empty(),
-            answers);
     // The item is raised now, whenever the step is reported to have happened.
     Proposal proposal =
         new CommandContext(context.request(), CommandOptions.now()).proposal(List.of(raised));
@@ -177,5 +199,18 @@ public record AgendaRaiser(CommandContext context) {
                 Engine.validate(bodyFile, proposal.notBefore(journal.entries()))),
             journal.head(),
             context.caller().framework());
+  }
+
+  private static ItemRaised item(
+      String id, String caseId, String title, Optional<String> standing) {
+    return new ItemRaised(
+        Optional.empty(),
+        id,
+        Optional.empty(),
+        false,
+        Optional.of(caseId),
+        standing,
+        Optional.empty(),
+        Map.of(BusinessEvent.TITLE, new Value.Text(title)));
   }
 }

@@ -33,6 +33,22 @@ public record BusinessPassages(BusinessView view) {
                 "Business", List.of("Item", "Notes", "Summary").subList(0, columns), rows));
   }
 
+  /** Returns what was passed on with the items, each under its title. */
+  public List<Passage> content() {
+    List<Passage> passages = new ArrayList<>();
+    for (BusinessView.Item item : view.agenda()) {
+      if (!item.content().isEmpty()) {
+        passages.add(new Passage.Heading(item.title()));
+      }
+      item.content()
+          .forEach(
+              part ->
+                  passages.add(
+                      new Passage.Answer(part.heading(), String.join("\n", part.lines()))));
+    }
+    return passages;
+  }
+
   /** Returns an item's origin, kind of business and publicity in one line. */
   public String labels(BusinessView.Item item) {
     return Stream.of(item.origin(), view.kind(item), view.publicity(item))

@@ -35,7 +35,16 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
   /** Returns a meeting's business to the body's members, the business unit and the scrutineer. */
   public Optional<BusinessView> view(TenantUser user, String body, String meeting) {
     return queries.find(
-        user, ReadKind.MEETING, request -> new BusinessViewBuilder(request).of(body, meeting));
+        user,
+        ReadKind.MEETING,
+        request -> {
+          Optional<BusinessView> view = new BusinessViewBuilder(request).of(body, meeting);
+          view.ifPresent(
+              found ->
+                  ItemContentReader.logAccess(
+                      request, found.items().stream().map(BusinessView.Item::item)));
+          return view;
+        });
   }
 
   public Optional<UpcomingBusiness> upcoming(TenantUser user, String body) {

@@ -53,6 +53,7 @@ public record BusinessView(
    * @param origin how it came to be on the agenda, as a sentence
    * @param status its outcome or the result of its last motion; empty until it is taken
    * @param outcome the outcome that is in effect
+   * @param content what a case or matter passed on with it
    */
   public record Item(
       BusinessItem item,
@@ -62,7 +63,8 @@ public record BusinessView(
       BusinessSitting sitting,
       List<Motion> motions,
       Optional<RecordedOutcome> outcome,
-      List<Action> actions) {
+      List<Action> actions,
+      List<ItemContent> content) {
 
     /** Returns the title, with the reference of its case. */
     public String title() {

@@ -2,6 +2,7 @@ package org.candour.application.meetings.business;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,8 +48,12 @@ public record BusinessViewBuilder(RequestContext request) {
   public BusinessView of(BodyFile bodyFile, MeetingStatus meeting, String tag) {
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
     List<BusinessItem> all = agenda.at(meeting.meeting());
+    List<BusinessItem> visible = all.stream().filter(this::isVisible).toList();
+    Map<String, List<ItemContent>> content = new ItemContentReader(request, agenda).of(visible);
     List<BusinessView.Item> items =
-        all.stream().filter(this::isVisible).map(item -> item(bodyFile, meeting, item)).toList();
+        visible.stream()
+            .map(item -> item(bodyFile, meeting, item, content.getOrDefault(item.id(), List.of())))
+            .toList();
     boolean contributes =
         !request.caller().closed()
             && !meeting.cancelled()
@@ -90,7 +95,8 @@ public record BusinessViewBuilder(RequestContext request) {
         .map(row -> new BusinessView.CaseLink(row.reference(), request.hasAccess(row.id())));
   }
 
-  private BusinessView.Item item(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
+  private BusinessView.Item item(
+      BodyFile bodyFile, MeetingStatus meeting, BusinessItem item, List<ItemContent> content) {
     ItemRecord record = new ItemRecord(bodyFile, meeting, item);
     // After the meeting, votes are entered against the attendance at the end of its day.
     Instant endOfDay = new OnDate(meeting.startsAt().day()).last();
@@ -103,7 +109,8 @@ public record BusinessViewBuilder(RequestContext request) {
             bodyFile, meeting, item, endOfDay.isBefore(request.now()) ? endOfDay : request.now()),
         record.motions(),
         record.outcome(),
-        item.events(ItemActionsAgreed.class).stream().flatMap(this::actions).toList());
+        item.events(ItemActionsAgreed.class).stream().flatMap(this::actions).toList(),
+        content);
   }
 
   /** The actions are the body's own, so its members read them without access to the matter. */

@@ -1,14 +1,18 @@
 package org.candour.application.meetings.business;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
+import org.candour.application.meetings.MatterFollowUp;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.MeetingRecorders;
@@ -27,6 +31,7 @@ public record UpcomingBusiness(
    *
    * @param meeting its meeting; empty until one is booked
    * @param opens whether the viewer can open the meeting's business
+   * @param content what a case or matter passed on with it
    */
   public record Line(
       String item,
@@ -34,7 +39,8 @@ public record UpcomingBusiness(
       Optional<String> reference,
       Optional<String> meeting,
       Optional<EventTime> startsAt,
-      boolean opens) {}
+      boolean opens,
+      List<ItemContent> content) {}
 
   static Optional<UpcomingBusiness> of(RequestContext request, String body) {
     return Optional.ofNullable(request.caller().framework().bodies().get(body))
@@ -50,14 +56,29 @@ public record UpcomingBusiness(
             body,
             request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
             request.data().history());
-    List<Line> lines =
+    List<BusinessItem> items =
         agenda.all().stream()
             .filter(
                 item ->
                     !item.isTaken()
                         && (item.standing().isEmpty() || item.carriedFrom().isPresent()))
             .filter(item -> (reads || item.wasRaisedBy(request.person())) && views.isVisible(item))
-            .map(item -> line(item, agenda, views, reads))
+            .toList();
+    List<BusinessItem> readable = reads ? items : List.of();
+    Map<String, List<ItemContent>> content = new ItemContentReader(request, agenda).of(readable);
+    ItemContentReader.logAccess(request, readable.stream());
+    List<Line> lines =
+        Stream.concat(
+                items.stream()
+                    .map(
+                        item ->
+                            line(
+                                item,
+                                agenda,
+                                views,
+                                reads,
+                                content.getOrDefault(item.id(), List.of()))),
+                reads ? waitingDecisions(request, body) : Stream.empty())
             .toList();
     return new UpcomingBusiness(
         request.caller(),
@@ -68,7 +89,11 @@ public record UpcomingBusiness(
   }
 
   private static Line line(
-      BusinessItem item, BusinessAgenda agenda, BusinessViewBuilder views, boolean reads) {
+      BusinessItem item,
+      BusinessAgenda agenda,
+      BusinessViewBuilder views,
+      boolean reads,
+      List<ItemContent> content) {
     String title =
         reads
             ? item.details().title()
@@ -79,6 +104,36 @@ public record UpcomingBusiness(
         views.link(item).map(BusinessView.CaseLink::reference),
         item.meeting(),
         item.meeting().flatMap(agenda::startOf),
-        reads);
+        reads,
+        content);
+  }
+
+  /**
+   * Returns the decisions in matters that go on the body's next agenda once a meeting is booked.
+   */
+  private static Stream<Line> waitingDecisions(RequestContext request, String body) {
+    return MatterFollowUp.waiting(request, body).stream()
+        .map(
+            waiting -> {
+              String title =
+                  new MatterAnswers(
+                          request
+                              .data()
+                              .cases()
+                              .load(waiting.row(), request.now())
+                              .journal()
+                              .entries(),
+                          request.now())
+                      .title()
+                      .orElse(waiting.row().reference());
+              return new Line(
+                  waiting.row().id(),
+                  waiting.step().name(),
+                  Optional.of(waiting.row().reference()),
+                  Optional.empty(),
+                  Optional.empty(),
+                  true,
+                  List.of(new ItemContent("For decision", List.of(title))));
+            });
   }
 }

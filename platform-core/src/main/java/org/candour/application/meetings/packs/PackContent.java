@@ -230,6 +230,7 @@ record PackContent(
     if (!cases.isEmpty()) {
       passages.add(new Passage.Table("Cases", List.of("Case", "Decision required"), cases));
     }
+    business.ifPresent(found -> passages.addAll(new BusinessPassages(found).content()));
     String items =
         Stream.concat(
                 view.status().items().stream().map(ItemStanding::item),

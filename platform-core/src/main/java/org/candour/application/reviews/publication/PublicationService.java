@@ -27,6 +27,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.application.meetings.MatterFollowUp;
 import org.candour.document.inspect.InspectedText;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
@@ -186,6 +187,7 @@ public class PublicationService {
     ReleaseRepository releases = context.tx().repository(ReleaseRepository.class);
     if (command instanceof PublicationCommand.PublishRelease) {
       search.requireCovered(release);
+      MatterFollowUp.updateDuties(context, opened.row().kind());
       ReleaseStatus status = ReleaseStatus.of(command.review(), command.step(), journal);
       if (!release.rules().toEveryAgency()) {
         releases.save(

@@ -35,7 +35,7 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
       Occurrences occurrences,
       LocalDate day,
       List<ExpectedOccurrence> all) {
-    int held = countIn(span, occurrences.done(day));
+    int held = countIn(span, occurrences.covered(day));
     if (held < atLeast) {
       String message = "Missed: " + counted(held, occurrences) + " " + span.describe() + ".";
       all.add(new ExpectedOccurrence(State.MISSED, span.last(), message));
@@ -44,7 +44,7 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
 
   private ExpectedOccurrence currentPeriod(
       CalendarCycle.Span span, Occurrences occurrences, LocalDate day) {
-    int held = countIn(span, occurrences.done(day));
+    int held = countIn(span, occurrences.covered(day));
     int set = countIn(span, occurrences.scheduled(day));
     String message =
         counted(held, occurrences) + ", " + set + " scheduled, " + span.describe() + ".";

@@ -50,8 +50,20 @@ public record Occurrences(
    * A completed or scheduled occurrence.
    *
    * @param about the occasion it responds to; empty means any
+   * @param countsOn the day whose calendar period it meets, which for a report is the last day that
+   *     it covers
    */
-  public record Time(LocalDate day, Optional<String> about) {
+  public record Time(LocalDate day, Optional<String> about, LocalDate countsOn) {
+
+    public Time(LocalDate day, Optional<String> about) {
+      this(day, about, day);
+    }
+
+    /** Creates an occurrence that meets the calendar period of another day. */
+    public static Time covering(LocalDate day, LocalDate countsOn) {
+      return new Time(day, Optional.empty(), countsOn);
+    }
+
     /** Creates an occurrence that satisfies any occasion. */
     public static Time on(LocalDate day) {
       return new Time(day, Optional.empty());
@@ -106,6 +118,11 @@ public record Occurrences(
   /** Returns the completed dates, up to and including today. */
   List<LocalDate> done(LocalDate today) {
     return days().filter(day -> !day.isAfter(today)).toList();
+  }
+
+  /** Returns the days on which the completed occurrences count. */
+  List<LocalDate> covered(LocalDate today) {
+    return times.stream().filter(time -> !time.day().isAfter(today)).map(Time::countsOn).toList();
   }
 
   /** Returns the scheduled dates, after today. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.MemberAttendanceRow;
+import org.candour.application.meetings.business.ItemContent;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Body;
@@ -40,7 +41,7 @@ public record BodyPage(
     String raise) {
 
   /** An item that the body has yet to take. The link is empty if the user cannot open it. */
-  public record Upcoming(Link item, String when) {}
+  public record Upcoming(Link item, String when, List<ItemContent> content) {}
 
   /**
    * A standing agenda item.
@@ -80,7 +81,8 @@ public record BodyPage(
             : "";
     return new Upcoming(
         Link.to(title, href),
-        line.startsAt().map(EventTime::displayText).orElse("Waiting for a meeting to be booked"));
+        line.startsAt().map(EventTime::displayText).orElse("Waiting for a meeting to be booked"),
+        line.content());
   }
 
   /** Maps standing agenda items to view models. */

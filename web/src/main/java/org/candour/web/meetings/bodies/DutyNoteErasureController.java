@@ -96,7 +96,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
                 new Answer(
                     entry.sequence(),
                     a.getKey(),
-                    a.getKey().equals(DutyDone.NOTE) ? "Outcome" : "Reason",
+                    a.getKey().equals(DutyDone.NOTE) ? "Evidence" : "Reason",
                     a.getValue().open().displayText()))
         .toList();
   }

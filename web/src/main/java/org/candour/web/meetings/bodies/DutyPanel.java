@@ -14,7 +14,10 @@ import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.web.cases.EntryErasurePolicy;
+import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
@@ -23,7 +26,7 @@ import org.candour.web.common.Urls;
  *
  * @param notCounted the withdrawn entries that still hold a note, for users who may erase it
  * @param href the URL for recording it as done; empty if the user may not
- * @param metByWork whether the user meets it on the scrutiny pages, and is not offered a tick
+ * @param work the completions by work in the service, newest first
  * @param register the URL of the register in which the work is done; empty if there is none
  */
 public record DutyPanel(
@@ -38,17 +41,26 @@ public record DutyPanel(
     List<Line> done,
     List<Line> notCounted,
     String href,
-    boolean metByWork,
+    List<Work> work,
     String register) {
   /**
    * One completion of the duty.
    *
-   * @param note the outcome; empty if none was given
+   * @param note the evidence; empty if none was given
    * @param href the URL for withdrawing it; empty if the user may not
    * @param erase the URL for erasing the note; empty if there is none or the user may not
    */
   public record Line(
-      long sequence, String when, String by, String note, String href, String erase) {}
+      long sequence,
+      String when,
+      String by,
+      String note,
+      String href,
+      String erase,
+      List<String> gaps) {}
+
+  /** A completion by work in the service, with the matter that is its evidence. */
+  public record Work(String when, Link matter) {}
 
   static DutyPanel of(RecurringDuty duty, BodyView view, Caller caller, Instant now) {
     String here = url(caller, duty.id());
@@ -68,7 +80,7 @@ public record DutyPanel(
             view,
             caller),
         view.mine().contains(duty.id()) ? here : "",
-        caller.scrutinises() && scrutinyUrl(duty, caller).isPresent(),
+        work(duty, view, caller),
         scrutinyUrl(duty, caller)
             .or(
                 () ->
@@ -99,7 +111,7 @@ public record DutyPanel(
       Stream<JournalEntry> entries, RecurringDuty duty, BodyView view, Caller caller) {
     return entries
         .filter(e -> e.event() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
-        .map(e -> line(e, view, caller, url(caller, duty.id())))
+        .map(e -> line(e, duty, view, caller, url(caller, duty.id())))
         .toList();
   }
 
@@ -108,11 +120,20 @@ public record DutyPanel(
     return Urls.of("p", caller.user().partnership().value(), "duties", duty);
   }
 
-  private static Line line(JournalEntry entry, BodyView view, Caller caller, String here) {
+  private static Line line(
+      JournalEntry entry, RecurringDuty duty, BodyView view, Caller caller, String here) {
 
     return new Line(
         entry.sequence(),
-        entry.metadata().happened().displayText(),
+        entry.metadata().happened().displayText()
+            + covering(
+                view.framework()
+                    .reportFor(duty)
+                    .flatMap(
+                        report ->
+                            ((DutyDone) entry.event())
+                                .coveredUntil()
+                                .map(report::periodContaining))),
         PersonNames.nameOf(view.names(), entry.metadata().by().person()),
         Optional.ofNullable(entry.event().answers().get(DutyDone.NOTE))
             .map(Value::open)
@@ -123,6 +144,26 @@ public record DutyPanel(
             : "",
         EntryErasurePolicy.canErase(caller, entry)
             ? here + Urls.of(Long.toString(entry.sequence()), "erase")
-            : "");
+            : "",
+        BodyView.gaps(entry));
+  }
+
+  private static List<Work> work(RecurringDuty duty, BodyView view, Caller caller) {
+    return view.completedWork(duty.id()).stream()
+        .map(
+            work ->
+                new Work(
+                    LondonTime.format(work.day()) + covering(work.period()),
+                    Link.to(
+                        work.reference(),
+                        caller.canSeeAccessLog() || view.mine().contains(duty.id())
+                            ? Urls.of(
+                                "p", caller.user().partnership().value(), "cases", work.reference())
+                            : "")))
+        .toList();
+  }
+
+  private static String covering(Optional<ReportPeriod> period) {
+    return period.map(covered -> ", for " + covered.label()).orElse("");
   }
 }

@@ -10,12 +10,16 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.common.command.DutyCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.DutyService;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
@@ -37,14 +41,24 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class StandingDutyController extends AbstractController {
-  private static final Control<String> NOTE = Control.text(DutyEvent.DutyDone.NOTE);
+  private static final Control<String> NOTE =
+      Control.text(DutyEvent.DutyDone.NOTE)
+          .required("Enter what was done and where the evidence can be found");
+  private static final int PERIODS_OFFERED = 8;
 
   @Inject DutyService dutyService;
   @Inject PageClock clock;
 
   /** View model of the form that records a duty as done. */
   public record Completion(
-      String body, String name, String owner, ReasonView rule, String action, String back) {}
+      String body,
+      String name,
+      String owner,
+      ReasonView rule,
+      String action,
+      String back,
+      boolean opensWork,
+      List<Option> periods) {}
 
   /** View model of the confirmation for withdrawing a completion. */
   public record Withdrawal(String body, String name, DutyPanel.Line line, String back) {}
@@ -72,10 +86,9 @@ public class StandingDutyController extends AbstractController {
     Caller caller = caller();
     BodyView view = view(caller, duty);
     return completionFlow(caller, view, duty)
-        .refusalAt("happened", data.is("basis", "report") ? "happened" : "basis")
         .submit(
             data,
-            options -> dutyService.recordDone(user(), command(duty, data), options),
+            options -> dutyService.recordDone(user(), command(view, duty, data), options),
             returnUrl(caller, view),
             FlashMessage.RECORDED);
   }
@@ -100,12 +113,33 @@ public class StandingDutyController extends AbstractController {
             view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK));
   }
 
-  static DutyCommand.DoDuty command(String duty, FormData data) {
-    return new DutyCommand.DoDuty(duty, NOTE.find(data));
+  static DutyCommand.Completion command(BodyView view, String duty, FormData data) {
+    return DutyCommand.Completion.of(
+        duty,
+        NOTE.find(data),
+        periodControl(periods(view, duty)).find(data).map(ReportPeriod::last));
+  }
+
+  /** Returns the recent periods, if the duty is met by a report on one. */
+  private static List<ReportPeriod> periods(BodyView view, String duty) {
+    return view.duty(duty).flatMap(view.framework()::reportFor).stream()
+        .flatMap(
+            report ->
+                Stream.iterate(report.periodContaining(view.day()), ReportPeriod::previous)
+                    .limit(PERIODS_OFFERED))
+        .toList();
+  }
+
+  private static Control<ReportPeriod> periodControl(List<ReportPeriod> periods) {
+    String message = "Select the period that the report covers";
+    return Control.choice(DutyEvent.DutyDone.COVERS, periods, ReportPeriod::id, message)
+        .required(message)
+        .onlyIf(data -> !periods.isEmpty());
   }
 
   static FormFlow completionFlow(Caller caller, BodyView view, String id) {
     RecurringDuty duty = view.duty(id).orElseThrow(NotFoundException::new);
+    List<ReportPeriod> periods = periods(view, id);
     Completion model =
         new Completion(
             BodyPage.name(view),
@@ -113,12 +147,14 @@ public class StandingDutyController extends AbstractController {
             duty.owner().displayText(),
             ReasonView.of(duty.rule()),
             DutyPanel.url(caller, id),
-            returnUrl(caller, view));
+            returnUrl(caller, view),
+            duty.opens().isPresent(),
+            periods.stream().map(period -> new Option(period.id(), period.label())).toList());
     return FormFlow.of(
             form ->
                 new FormPage(
                     "meetings/bodies/done.vm", subpage(caller, "Complete a recurring task"), model))
-        .controls(NOTE)
+        .controls(periodControl(periods), NOTE)
         .acceptingPastEvent()
         .refusalAt("why", "why");
   }

@@ -139,6 +139,7 @@ class BodyPagesTest {
         framework.bodies().get("board").agenda().items(),
         journal.stream().filter(e -> e.event() instanceof DutyEvent.DutyDone).toList(),
         List.of(),
+        Map.of(),
         by.equals(SCRUTINEER) ? List.of("audit") : List.of(),
         Map.of("scrutineer", "Sam Rao"),
         "tag");
@@ -238,7 +239,8 @@ class BodyPagesTest {
     assertTrue(html.contains("has already been recorded for 14 April 2026"), html);
     assertTrue(html.contains("Twelve &amp; more."), html);
     assertEquals(
-        Optional.of("Twelve & more."), StandingDutyController.command("audit", typed).note());
+        Optional.of("Twelve & more."),
+        StandingDutyController.command(view(SCRUTINEER), "audit", typed).note());
   }
 
   @Test
