@@ -219,6 +219,9 @@ class PagesIT extends BrowserTest {
     v.assertShows("Training and workforce");
     v.page().locator("a[href$='/duties/yearly-contributions']").click();
     v.page().locator("#note").fill("The shares are unchanged.");
+    v.page().locator("[name=happened-day]").fill("2");
+    v.page().locator("[name=happened-month]").fill("6");
+    v.page().locator("[name=happened-year]").fill("2025");
     screenshot(v.page(), "duty");
     v.press("Record");
     v.assertShows("Your changes have been recorded");

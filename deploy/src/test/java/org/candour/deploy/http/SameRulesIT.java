@@ -41,7 +41,7 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   @TestFactory
   Stream<DynamicTest> refusals() {
-    return Stream.of(atMeeting(), inCase(), inReport(), inPublic())
+    return Stream.of(atMeeting(), inCase(), inReport(), inPublic(), onDuty())
         .flatMap(List::stream)
         .map(
             refusal ->
@@ -94,6 +94,17 @@ class SameRulesIT extends AbstractHttpTestCase {
 
     assertThat(refused.select("#confirm-matches").attr("action")).isEqualTo(url);
     assertThat(unit.postBody(url, RawHttpUser.form(fields)).status()).isEqualTo(303);
+  }
+
+  private static List<Refusal> onDuty() {
+    RawHttpUser unit = businessUnit();
+    String duty = "/partnerships/mk-together/duties/restraint-reviewed";
+    return List.of(
+        new Refusal(
+            "Enter what was done and where the evidence",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(page(duty), "note", ""),
+            entry(unit, duty, "{'do': 'do-duty', 'basis': 'report', 'happened': '2025-06-02'}")));
   }
 
   private static List<Refusal> atMeeting() {

@@ -14,6 +14,7 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +94,20 @@ public final class OwnerVacancyCheck {
         .map(Appointment::person)
         .distinct()
         .anyMatch(person -> owner.isHeldBy(person, day, seats));
+  }
+
+  /** Returns the member who chairs a body. Empty if there is none, or several may. */
+  public Optional<PersonId> soleChair(String body) {
+    List<PersonId> chairs =
+        seats
+            .appointments()
+            .on(day)
+            .map(Appointment::person)
+            .distinct()
+            .filter(person -> new Owner.ChairOf(body, body).isHeldBy(person, day, seats))
+            .filter(person -> new Owner.OfBody(body, body).isHeldBy(person, day, seats))
+            .toList();
+    return chairs.stream().findFirst().filter(chair -> chairs.size() == 1);
   }
 
   /** A cheap pre-filter for appointments that could make their holder the owner. */

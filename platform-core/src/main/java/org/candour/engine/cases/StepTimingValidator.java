@@ -29,9 +29,12 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
   void checkCompleted(EventTime when) {
     for (StepDeadline due : status.due()) {
       checkEarly(due, when, "happened");
-      if (tooEarly(due, when).isPresent() && staysOwedIfEarly(due)) {
-        result.leaveOwed(due.rule(), "This was done too early, so it must be done again.");
-      }
+      tooEarly(due, when)
+          .filter(reason -> staysOwedIfEarly(due))
+          .ifPresent(
+              reason ->
+                  result.refuseOrLeaveOwed(
+                      reason, "This was done too early, so it must be done again."));
       if (passed(due, when)) {
         flagLate(due, when);
       }
@@ -70,8 +73,8 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
   }
 
   /**
-   * A waiting period whose rule only warns lets a duty be recorded early, but that does not meet
-   * it. A publication is the exception, because it cannot be done again.
+   * A duty is not met during its waiting period, even if the rule only warns of it. A publication
+   * is the exception, because it cannot be done again.
    */
   private boolean staysOwedIfEarly(StepDeadline due) {
     return due.rule().level().compareTo(Enforcement.WARN) >= 0

@@ -55,6 +55,16 @@ public record HandoverContent(Handover handover, List<JournalEntry> journal, Fra
     return sections.stream().filter(section -> !section.lines().isEmpty()).toList();
   }
 
+  /** Says what {@link #sections} will hold, for the user who is about to complete a step. */
+  public static String describe(Step step) {
+    if (step.concernsCosts()) {
+      return "the budget and total cost";
+    }
+    return step.items().reportsOnActions()
+        ? "the actions and their progress"
+        : "any outcome, findings, recommendations and actions";
+  }
+
   private ReviewType type() {
     return handover.review().type();
   }

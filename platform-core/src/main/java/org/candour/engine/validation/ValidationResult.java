@@ -139,10 +139,16 @@ public final class ValidationResult {
     marks.add(new EntryFlag(EntryFlag.Kind.NOTE, rule.map(r -> r.id().value()), message));
   }
 
-  /** Records the entry without effect, although its rule refuses nothing. */
-  public void leaveOwed(Rule rule, String message) {
+  /**
+   * Refuses an act that would not count, although its rule only warns. A report of the past, or a
+   * released client's act, is recorded without effect.
+   */
+  public void refuseOrLeaveOwed(Reason reason, String message) {
+    if (strictness == Strictness.FULL && basis == EntryBasis.ACT) {
+      addViolation(reason.withRule(reason.rule().orElseThrow().at(Enforcement.REFUSE)));
+    }
     waits = true;
-    marks.add(new EntryFlag(EntryFlag.Kind.BREACH, Optional.of(rule.id().value()), message));
+    flag(EntryFlag.Kind.BREACH, reason, message);
   }
 
   /** Makes the entry ineffective until it is confirmed. */

@@ -23,6 +23,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
@@ -115,12 +116,24 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         row.task());
   }
 
-  /** A group gives the business unit its recurring work only if it has members and has met. */
+  /**
+   * A group's recurring duty is its chair's task. The business unit books its meetings, and stands
+   * in if it has no single chair. Neither applies until it has members and has met.
+   */
   boolean isOwnRecurring(DueRow row) {
     String party = row.responsibleParty();
-    return mine.contains(TaskOwner.codeFor(party))
-        && !row.state().equals(DueRow.DORMANT)
-        && !(party.startsWith("body:") && vacancies.vacancyMessage(party).isPresent());
+    boolean ofGroup = party.startsWith("body:");
+    if (row.state().equals(DueRow.DORMANT)
+        || (ofGroup && vacancies.vacancyMessage(party).isPresent())) {
+      return false;
+    }
+    Optional<PersonId> chair =
+        ofGroup && !row.step().equals(RecurringDutyCalculator.MEETING)
+            ? vacancies.soleChair(party.substring("body:".length()))
+            : Optional.empty();
+    return chair
+        .map(request.person()::equals)
+        .orElseGet(() -> mine.contains(TaskOwner.codeFor(party)));
   }
 
   private boolean isMine(DueRow row) {
@@ -198,7 +211,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
     return new ListRows.WorkRow(
         "",
         body.equals(BodyFile.NO_BODY) ? request.caller().framework().name() : bodyName,
-        duty.map(RecurringDuty::name).orElse("Meeting of the " + bodyName),
+        duty.map(RecurringDuty::taskName).orElse("Book a meeting of the " + bodyName),
         row.rule(),
         duty.map(d -> d.owner().name()).orElse(bodyName),
         row.dueAt(),

@@ -17,12 +17,15 @@ import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.Handover;
+import org.candour.engine.meetings.HandoverContent;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
@@ -134,6 +137,16 @@ final class StepForm {
     Step step = stepStatus.step();
     List<String> notes = new ArrayList<>(step.labels().guidance());
     notes.addAll(StepCosts.of(view, target.review(), step));
+    List<String> told =
+        Handover.bodies(reviewStatus.type(), step).stream().map(Owner::displayText).toList();
+    if (!told.isEmpty()) {
+      notes.add(
+          "Once passed on, this goes on the next agenda of "
+              + Sentence.and(told)
+              + ". Members can read "
+              + HandoverContent.describe(step)
+              + ", without names.");
+    }
     notes.addAll(byMembers().explanation());
     return new StepPage.Briefing(
         step.owner().name(),

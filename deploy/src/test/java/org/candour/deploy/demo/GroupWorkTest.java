@@ -1,0 +1,366 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.ReportingFixture.TODAY;
+import static org.candour.deploy.demo.ReportingFixture.user;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.DutyCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.LearningCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.business.BusinessPassages;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.business.ItemContent;
+import org.candour.application.meetings.business.UpcomingBusiness;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Strictness;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A group's recurring duties, and what is passed to it")
+class GroupWorkTest {
+
+  private static final TenantUser MK = user("mk-together", "grace-adeyemi");
+  private static final TenantUser SCRUTINEER = user("mk-together", "imran-qureshi");
+  private static final TenantUser STOCKPORT = user("stockport", "fiona-grant");
+  private static final String REVIEW = "review-1";
+  private static final CommandOptions NOW = CommandOptions.now();
+  private static final CommandOptions REPORTED = NOW.reportedAt(new OnDate(TODAY));
+
+  private static DemoFixture demo;
+  private static Casework casework;
+
+  @BeforeAll
+  static void start() throws Exception {
+    demo = DemoFixture.copyOf("mk-together", "stockport", "dudley");
+    casework = demo.casework;
+  }
+
+  @AfterAll
+  static void stop() {
+    demo.close();
+  }
+
+  @Test
+  void an_empty_completion_is_refused_or_flagged_for_a_released_client() {
+    DutyCommand.DoDuty empty = new DutyCommand.DoDuty("annual-report", Optional.empty());
+    TenantUser member = user("mk-together", "leon-baptiste");
+    assertThat(refusal(casework.duties().recordDone(member, empty, NOW)))
+        .contains("where the evidence", "by doing the work", "Select the period");
+    assertThat(refusal(casework.duties().recordDone(member, empty, REPORTED)))
+        .contains("where the evidence");
+
+    BodyView accepted =
+        done(casework.duties().recordDone(member, empty, NOW.with(Strictness.PARTIAL)));
+    assertThat(BodyView.gaps(accepted.done().get(0))).contains("Recorded without evidence.");
+  }
+
+  @Test
+  void a_report_sent_elsewhere_meets_its_own_period_and_the_scrutineer_reads_the_evidence() {
+    assertThat(refusal(sentElsewhere(TODAY.plusMonths(3)))).contains("a period that had begun");
+    done(sentElsewhere(TODAY.minusMonths(3)));
+    assertThat(states("assurance", "assurance-highlights")).contains("OPEN 2026-06-30");
+    done(sentElsewhere(TODAY));
+    assertThat(states("assurance", "assurance-highlights")).contains("KEPT 2026-06-30");
+    assertThat(casework.duties().of(SCRUTINEER, "assurance").orElseThrow().done().toString())
+        .contains("Item 4 of the minutes.");
+  }
+
+  @Test
+  void a_report_is_the_chairs_task_until_begun_and_meets_its_period_when_sent() throws IOException {
+    TenantUser chair = user("mk-together", "priya-nair");
+    String task = "Review Group highlight report";
+    String earlier = startReport(TODAY.minusMonths(3));
+    assertThat(tasks(chair)).contains(task);
+    assertThat(tasks(MK)).doesNotContain(task);
+    send(earlier);
+    assertThat(states("review-group", "review-highlights"))
+        .contains("OPEN 2026-06-30")
+        .doesNotContain("MISSED 2026-03-31");
+
+    String current = startReport(TODAY);
+    assertThat(tasks(chair)).doesNotContain(task);
+    assertThat(states("review-group", "review-highlights")).contains("OPEN 2026-06-30");
+    send(current);
+    assertThat(states("review-group", "review-highlights")).contains("KEPT 2026-06-30");
+    assertThat(
+            casework
+                .duties()
+                .of(SCRUTINEER, "review-group")
+                .orElseThrow()
+                .completedWork("review-highlights"))
+        .extracting(BodyView.CompletedWork::reference)
+        .contains(earlier, current);
+  }
+
+  @Test
+  void an_overspend_reaches_the_boards_meeting_with_its_amounts_until_it_is_withdrawn() {
+    String reference = "MK-2026-0003";
+    List<JournalEntry> history =
+        done(step(MK, reference, "overspend-escalated", "", REPORTED)).history();
+    UpcomingBusiness.Line line = item(MK, "mktsp", reference);
+    BusinessView meeting =
+        casework.business().view(MK, "mktsp", line.meeting().orElseThrow()).orElseThrow();
+    assertThat(new BusinessPassages(meeting).content().toString())
+        .contains("Overspend escalated", "Budget: £", "Over budget: £");
+
+    String withdrawn = CorrectionEvent.Corrected.WITHDRAWN;
+    done(
+        casework
+            .cases()
+            .execute(
+                MK,
+                reference,
+                new CorrectionCommand.Correct(
+                    history.get(history.size() - 1).sequence(), withdrawn, new Value.YesNo(true)),
+                NOW));
+    assertThat(item(MK, "mktsp", reference).content())
+        .extracting(ItemContent::heading)
+        .containsExactly("Withdrawn");
+
+    done(step(MK, reference, "overspend-escalated", "", REPORTED));
+    assertThat(item(MK, "mktsp", reference).content())
+        .extracting(ItemContent::heading)
+        .contains("Costs");
+  }
+
+  @Test
+  void a_panel_that_is_told_of_a_new_case_gets_no_second_item() {
+    assertThat(casework.business().upcoming(MK, "lcrp").orElseThrow().items()).isEmpty();
+  }
+
+  @Test
+  void learning_reaches_the_sub_groups_without_names_before_a_meeting_is_booked() {
+    String reference = "ST-2026-0003";
+    TenantUser member = user("stockport", "sub-group-member");
+    done(
+        casework
+            .people()
+            .execute(STOCKPORT, new PersonCommand.NamePerson(member.person(), "Wyn Astley"), NOW));
+    done(
+        casework
+            .people()
+            .execute(
+                STOCKPORT,
+                new AppointmentCommand.Appoint(
+                    member.person(),
+                    "housing",
+                    new HoldsSeat("implementation-sub-group", "members"),
+                    TODAY,
+                    Optional.empty(),
+                    Map.of()),
+                NOW));
+    finding(reference, "Handovers were rushed.");
+    finding(reference, "Nobody asked Jordan.");
+    done(
+        casework
+            .cases()
+            .execute(
+                STOCKPORT,
+                reference,
+                new ActionCommand.AgreeActions(
+                    REVIEW,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of("Share sooner."),
+                    List.of(),
+                    Optional.of("By phone.")),
+                NOW));
+    done(step(STOCKPORT, reference, "discussion", "", NOW));
+    done(step(STOCKPORT, reference, "findings", "case-summary", NOW.with(Strictness.LENIENT)));
+    done(step(STOCKPORT, reference, "findings-reported", "", NOW));
+    finding(reference, "An afterthought.");
+
+    UpcomingBusiness.Line line = item(member, "implementation-sub-group", reference);
+    assertThat(line.meeting()).isEmpty();
+    assertThat(line.content().toString())
+        .contains("Handovers were rushed.", "Share sooner.", "may identify a person")
+        .doesNotContain("Jordan", "afterthought");
+    assertThat(item(STOCKPORT, "training-sub-group", reference).content())
+        .isEqualTo(line.content());
+    assertThat(casework.business().upcoming(member, "training-sub-group").orElseThrow().items())
+        .isEmpty();
+
+    List<ErasureCommand.Erase.Answer> answers =
+        casework.cases().view(STOCKPORT, reference).orElseThrow().history().stream()
+            .flatMap(
+                entry ->
+                    entry.event().answers().entrySet().stream()
+                        .filter(answer -> answer.getValue().displayText().contains("were rushed"))
+                        .map(
+                            answer ->
+                                new ErasureCommand.Erase.Answer(entry.sequence(), answer.getKey())))
+            .toList();
+    done(
+        casework
+            .cases()
+            .execute(STOCKPORT, reference, new ErasureCommand.Erase(answers, "A mistake."), NOW));
+    assertThat(item(member, "implementation-sub-group", reference).content().toString())
+        .doesNotContain("were rushed");
+  }
+
+  @Test
+  void a_decision_that_waits_for_a_meeting_is_listed_for_the_group() {
+    String reference =
+        open(
+            MK,
+            "learning-from-elsewhere",
+            Map.of(
+                "learning-source",
+                new Value.Choice("national-panel"),
+                "learning-found",
+                new Value.Text("Invented.")));
+    assertThat(item(user("mk-together", "priya-nair"), "review-group", reference).content())
+        .containsExactly(new ItemContent("For decision", List.of("Invented work")));
+  }
+
+  @Test
+  void a_duty_is_not_met_during_its_waiting_period() {
+    TenantUser owner = user("dudley", "tessa-crane");
+    String course =
+        open(
+            owner,
+            "multi-agency-course",
+            Map.of("course-completed-on", new Value.Moment(new OnDate(TODAY))));
+    assertThat(refusal(step(owner, course, "participants-survey", "", NOW))).contains("too early");
+    CaseView recorded =
+        done(step(owner, course, "participants-survey", "", NOW.with(Strictness.LENIENT)));
+    assertThat(
+            recorded
+                .assessment()
+                .matter()
+                .flatMap(matter -> matter.step("participants-survey"))
+                .map(StepStatus::state))
+        .contains(StepStatus.State.OPEN);
+  }
+
+  private static UpcomingBusiness.Line item(TenantUser reader, String body, String reference) {
+    List<UpcomingBusiness.Line> lines =
+        casework.business().upcoming(reader, body).orElseThrow().items().stream()
+            .filter(line -> line.reference().equals(Optional.of(reference)))
+            .toList();
+    assertThat(lines).hasSize(1);
+    return lines.get(0);
+  }
+
+  private static void finding(String reference, String text) {
+    done(
+        casework
+            .learning()
+            .execute(
+                STOCKPORT,
+                reference,
+                new LearningCommand.RecordFinding(
+                    REVIEW,
+                    text,
+                    List.of("information-sharing"),
+                    false,
+                    false,
+                    false,
+                    List.of(),
+                    false),
+                NOW.confirmingMatches("For the panel.")));
+  }
+
+  private static Outcome<CaseView> step(
+      TenantUser by, String reference, String step, String answer, CommandOptions options) {
+    return casework
+        .cases()
+        .execute(
+            by,
+            reference,
+            new ProgressCommand.DoStep(
+                REVIEW,
+                step,
+                Optional.empty(),
+                Optional.of(answer).filter(id -> !id.isEmpty()),
+                Map.of()),
+            options);
+  }
+
+  private static String open(TenantUser by, String type, Map<String, Value> answers) {
+    Map<String, Value> titled = new HashMap<>(answers);
+    titled.put(MatterType.TITLE, new Value.Text("Invented work"));
+    return done(casework.matters().open(by, type, titled, NOW)).reference();
+  }
+
+  private static String startReport(LocalDate covers) {
+    return open(
+        MK,
+        "review-highlight-report",
+        Map.of(PeriodReportTemplate.PERIOD_DATE, new Value.Moment(new OnDate(covers))));
+  }
+
+  private static void send(String report) throws IOException {
+    done(
+        demo.attachments.attach(
+            MK,
+            new AttachmentTarget.InCase(
+                report,
+                Optional.of(new ReviewStepKey(REVIEW, "written")),
+                Optional.empty(),
+                Optional.of("period-report")),
+            new IncomingFile(
+                "report.txt",
+                new ByteArrayInputStream("A quiet quarter.".getBytes(StandardCharsets.UTF_8))),
+            NOW));
+    done(step(MK, report, "written", "", REPORTED));
+  }
+
+  private static Outcome<BodyView> sentElsewhere(LocalDate covers) {
+    return casework
+        .duties()
+        .recordDone(
+            MK,
+            new DutyCommand.DoDutyForPeriod(
+                "assurance-highlights", Optional.of("Item 4 of the minutes."), covers),
+            REPORTED);
+  }
+
+  private static List<String> states(String body, String duty) {
+    return casework.duties().of(MK, body).orElseThrow().obligations(duty).stream()
+        .map(owed -> owed.expected().state() + " " + owed.expected().by())
+        .toList();
+  }
+
+  private static List<String> tasks(TenantUser user) {
+    return casework.lists().work(user, true, 1).due().rows().stream()
+        .map(ListRows.WorkRow::stepName)
+        .toList();
+  }
+}
