@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
  * One review or matter, live or imported. All its text comes from the framework, except the
@@ -21,6 +22,7 @@ import org.candour.engine.progress.FirstLimit;
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed
  * @param furtherSubjects how many people its case is about, besides the first
+ * @param conduct its stages and concerns; empty if it is imported
  */
 public record ReviewSummary(
     String subject,
@@ -39,7 +41,9 @@ public record ReviewSummary(
     Optional<Position> position,
     List<RecommendationSummary> recommendations,
     List<ActionSummary> actions,
-    int furtherSubjects) {
+    int furtherSubjects,
+    Optional<ReviewFigures> conduct,
+    Route route) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
@@ -80,7 +84,30 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        0);
+        0,
+        Optional.empty(),
+        Route.ORDINARY);
+  }
+
+  /**
+   * How a review began and how it can end.
+   *
+   * @param addedUnderWay whether some of its work was done before it was added to the service
+   * @param needsReport whether its policy has a report to sign off or publish
+   * @param followsOn whether it carries out the decision of an earlier review in its case
+   * @param handedOver when a later review in its case began to carry out its decision
+   */
+  public record Route(
+      boolean addedUnderWay,
+      boolean needsReport,
+      boolean followsOn,
+      Optional<LocalDate> handedOver) {
+    public static final Route ORDINARY = new Route(false, true, false, Optional.empty());
+
+    Route asAt(LocalDate day) {
+      return new Route(
+          addedUnderWay, needsReport, followsOn, handedOver.filter(when -> !when.isAfter(day)));
+    }
   }
 
   /** Where a summary comes from. */
@@ -130,6 +157,14 @@ public record ReviewSummary(
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
   }
 
+  /** Returns what follows its name if its dates were not recorded as they happened. */
+  public String originNote() {
+    if (imported()) {
+      return " (imported)";
+    }
+    return route.addedUnderWay() ? " (added while under way)" : "";
+  }
+
   public boolean countsAsReview() {
     return kind == Kind.REVIEW || kind == Kind.IMPORTED;
   }
@@ -172,7 +207,9 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        furtherSubjects);
+        furtherSubjects,
+        conduct,
+        route);
   }
 
   public ReviewSummary withActions(List<ActionSummary> others) {
@@ -193,7 +230,9 @@ public record ReviewSummary(
         position,
         recommendations,
         others,
-        furtherSubjects);
+        furtherSubjects,
+        conduct,
+        route);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -225,6 +264,8 @@ public record ReviewSummary(
             position.filter(now -> reached.test(now.since())),
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
-            furtherSubjects));
+            furtherSubjects,
+            conduct.map(figures -> figures.asAt(day)),
+            route.asAt(day)));
   }
 }
