@@ -290,4 +290,9 @@ public record ReviewStatus(
                     .noneMatch(later -> type.precedes(decision.step().id(), later.step().id())))
         .toList();
   }
+
+/** Whether a step that is taken blind to another, or that other, has yet to be done. */
+public boolean hasBlindStepOutstanding() {
+return type.blind().entrySet().stream().flatMap(blind -> Stream.concat(Stream.of(blind.getKey()), blind.getValue().stream())).flatMap(id -> step(id).stream()).anyMatch(step -> !step.isDone());
+}
 }

@@ -55,7 +55,7 @@ public final class CaseSummariser {
         reviews.stream().map(review -> summary(caseId, review, actions)).toList(),
         AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
             .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
-        reviews.stream().anyMatch(CaseSummariser::hasBlindStepOutstanding));
+        reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding));
   }
 
   private ReviewSummary summary(
@@ -203,10 +203,4 @@ public final class CaseSummariser {
                     .isPresent());
   }
 
-  private static boolean hasBlindStepOutstanding(ReviewStatus review) {
-    return review.type().blind().entrySet().stream()
-        .flatMap(blind -> Stream.concat(Stream.of(blind.getKey()), blind.getValue().stream()))
-        .flatMap(step -> review.step(step).stream())
-        .anyMatch(step -> !step.isDone());
-  }
 }
