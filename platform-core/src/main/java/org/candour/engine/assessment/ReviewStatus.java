@@ -291,8 +291,11 @@ public record ReviewStatus(
         .toList();
   }
 
-/** Whether a step that is taken blind to another, or that other, has yet to be done. */
-public boolean hasBlindStepOutstanding() {
-return type.blind().entrySet().stream().flatMap(blind -> Stream.concat(Stream.of(blind.getKey()), blind.getValue().stream())).flatMap(id -> step(id).stream()).anyMatch(step -> !step.isDone());
-}
+  /** Whether a step that is taken blind to another, or that other, has yet to be done. */
+  public boolean hasBlindStepOutstanding() {
+    return type.blind().entrySet().stream()
+        .flatMap(blind -> Stream.concat(Stream.of(blind.getKey()), blind.getValue().stream()))
+        .flatMap(id -> step(id).stream())
+        .anyMatch(step -> !step.isDone());
+  }
 }

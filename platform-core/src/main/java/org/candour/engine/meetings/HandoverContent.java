@@ -43,9 +43,14 @@ public record HandoverContent(Handover handover, List<JournalEntry> journal, Fra
   /** Returns the sections that have something in them. */
   public List<Section> sections() {
     if (handover.review().hasBlindStepOutstanding()) {
-return List.of(about(), new Section("Not shown yet", List.of(new Line("", "The details follow once every independent view has been given."))));
-}
-List<Section> sections = new ArrayList<>(List.of(about()));
+      return List.of(
+          about(),
+          new Section(
+              "Not shown yet",
+              List.of(
+                  new Line("", "The details follow once every independent view has been given."))));
+    }
+    List<Section> sections = new ArrayList<>(List.of(about()));
     ActionPlan plan = ActionPlan.of(earlier()).ofReview(handover.review().review());
     if (handover.step().concernsCosts()) {
       sections.add(costs());
@@ -184,10 +189,16 @@ List<Section> sections = new ArrayList<>(List.of(about()));
         + (overdue ? "overdue" : Sentence.uncapitalise(action.state().displayText()));
   }
 
-  /** A case's answers are confined to its readers. A matter's are shared, unless a paper names their readers. */
+  /**
+   * A case's answers are confined to its readers. A matter's are shared, unless a paper names their
+   * readers.
+   */
   private List<Section> answers() {
-    boolean restricted = framework.papers().values().stream().filter(paper -> paper.review().equals(type().id()) && !paper.seenBy().isEmpty()).anyMatch(paper -> paper.drawnFrom().contains(handover.step().id()));
-if (!type().isMatter() || restricted) {
+    boolean restricted =
+        framework.papers().values().stream()
+            .filter(paper -> paper.review().equals(type().id()) && !paper.seenBy().isEmpty())
+            .anyMatch(paper -> paper.drawnFrom().contains(handover.step().id()));
+    if (!type().isMatter() || restricted) {
       return List.of();
     }
     Map<String, Value> answers = handover.entry().event().answers();

@@ -202,5 +202,4 @@ public final class CaseSummariser {
                     .filter(rules -> type.isMatter() || rules.kind() == ReleaseKind.REVIEW)
                     .isPresent());
   }
-
 }
