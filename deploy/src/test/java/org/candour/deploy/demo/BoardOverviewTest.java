@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -203,6 +204,34 @@ class BoardOverviewTest {
           .isNotEmpty()
           .allMatch(entry -> entry.timeliness().equals("Met"))
           .allMatch(entry -> entry.review().limit().orElseThrow().length() > 1);
+    }
+  }
+
+  @Test
+  void the_comparison_counts_an_overdue_action_of_a_review_that_ended_long_before()
+      throws Exception {
+    try (ReportingFixture own = new ReportingFixture("stockport")) {
+      TenantUser unit = user("stockport", "fiona-grant");
+      IntSupplier overdue =
+          () ->
+              own.casework
+                  .comparisons()
+                  .compare(unit, Comparison.Choice.of(Comparison.ALL_TYPES))
+                  .orElseThrow()
+                  .partnerships()
+                  .get(0)
+                  .count(Measure.ACTIONS_OVERDUE);
+      int before = overdue.getAsInt();
+
+      own.importReviews(
+          unit,
+          1,
+          "case-referral",
+          "malr",
+          LocalDate.of(2015, 5, 1),
+          ActionSummary.Status.IN_PROGRESS);
+
+      assertThat(overdue.getAsInt()).isEqualTo(before + 1);
     }
   }
 

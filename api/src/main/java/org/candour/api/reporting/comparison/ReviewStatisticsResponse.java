@@ -23,7 +23,7 @@ public record ReviewStatisticsResponse(LocalDate from, LocalDate to, List<Review
         to,
         all.figures().reviews().stream()
             .filter(all::canList)
-            .map(review -> Review.of(all.conceptOf(review), review.conduct().orElseThrow()))
+            .map(review -> Review.of(review.conduct().orElseThrow()))
             .toList());
   }
 
@@ -42,7 +42,7 @@ public record ReviewStatisticsResponse(LocalDate from, LocalDate to, List<Review
       List<String> decided,
       int limitsInTime,
       Map<String, Integer> concerns) {
-    static Review of(String concept, ReviewFigures reviewFigures) {
+    static Review of(ReviewFigures reviewFigures) {
       Map<String, Long> days = new LinkedHashMap<>();
       for (Stage stage : Stage.values()) {
         Optional.ofNullable(reviewFigures.days().get(stage))
@@ -55,7 +55,7 @@ public record ReviewStatisticsResponse(LocalDate from, LocalDate to, List<Review
       return new Review(
           reviewFigures.reference(),
           reviewFigures.review(),
-          concept,
+          reviewFigures.concept(),
           reviewFigures.received(),
           days,
           reviewFigures.decided().stream().sorted().toList(),

@@ -67,11 +67,7 @@ public record Comparison(
     return Stream.of(
             note(PartnershipFigures::blind, Measure.HIDDEN_WHILE_BLIND + " This applies to "),
             note(
-                each ->
-                    !concept.equals(ALL_TYPES)
-                        && each.caller().framework().caseTypes().stream()
-                            .noneMatch(type -> type.concept().equals(concept)),
-                "No type of review is classed as “" + concept + "” in the policy of "),
+                each -> !each.takesPartIn(concept), "This type of review is not in the policy of "),
             note(
                 each ->
                     !Figures.yearOf(each.caller().framework(), years.last().first())
@@ -85,6 +81,11 @@ public record Comparison(
     List<String> names =
         partnerships.stream().filter(applies).map(PartnershipFigures::name).toList();
     return names.isEmpty() ? Optional.empty() : Optional.of(start + Sentence.and(names) + ".");
+  }
+
+  /** Leaves out the partnerships that do not carry out this type of review. */
+  public List<PartnershipFigures> compared() {
+    return partnerships.stream().filter(each -> each.takesPartIn(concept)).toList();
   }
 
   int total(Measure measure) {
@@ -103,7 +104,7 @@ public record Comparison(
     passages.add(
         new Passage.Lead(
             "This paper compares the decisions, timeliness and actions of "
-                + Sentence.and(partnerships.stream().map(PartnershipFigures::name).toList())
+                + Sentence.and(compared().stream().map(PartnershipFigures::name).toList())
                 + "."));
     passages.add(keyFigures());
     passages.add(
@@ -117,7 +118,7 @@ public record Comparison(
         new Passage.Note(
             "The figures were taken on "
                 + LondonTime.format(day)
-                + " and include imported history. Numbers are small, so interpret differences with care."));
+                + " and include imported history."));
     notes().forEach(note -> passages.add(new Passage.Note(note)));
     for (Chart chart : charts) {
       if (!chart.rows().isEmpty()) {

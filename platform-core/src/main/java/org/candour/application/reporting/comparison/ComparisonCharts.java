@@ -55,7 +55,7 @@ record ComparisonCharts(Comparison comparison) {
   }
 
   private List<PartnershipFigures> all() {
-    return comparison.partnerships();
+    return comparison.compared();
   }
 
   private boolean isOfOneType() {

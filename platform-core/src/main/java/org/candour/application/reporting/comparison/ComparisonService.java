@@ -55,7 +55,7 @@ public record ComparisonService(QueryRunner queries) {
 
   private Optional<Comparison> compare(List<Caller> callers, Comparison.Choice choice) {
     LocalDate today = LondonTime.dayOf(queries.now());
-    List<String> concepts = concepts(callers.stream().map(Caller::framework).toList());
+    List<String> concepts = categories(callers.stream().map(Caller::framework).toList());
     return commonestYear(callers, today)
         .flatMap(current -> Years.parse(choice.year(), choice.years(), current, today))
         .flatMap(
@@ -69,8 +69,21 @@ public record ComparisonService(QueryRunner queries) {
                                 years,
                                 today,
                                 read(callers, years.period().first(), years.period())
-                                    .map(each -> each.ofType(concept))
+                                    .map(each -> each.inCategory(concept))
                                     .toList())));
+  }
+
+  /** Returns the {@link #concepts}, then any further categories that they are compared under. */
+  public static List<String> categories(List<Framework> frameworks) {
+    return Stream.concat(
+            concepts(frameworks).stream(),
+            frameworks.stream()
+                .flatMap(framework -> framework.caseTypes().stream())
+                .filter(type -> !PastReviewSummariser.outcomes(type).isEmpty())
+                .flatMap(type -> ReviewCategories.of(type).stream())
+                .sorted())
+        .distinct()
+        .toList();
   }
 
   /** Resolves {@link Comparison.Choice#type}; empty if it is not offered. */

@@ -55,22 +55,35 @@ public record PartnershipFigures(
   }
 
   public PartnershipFigures ofType(String concept) {
-    return concept.equals(Comparison.ALL_TYPES)
+    return only(review -> concept.equals(Comparison.ALL_TYPES) || review.concept().equals(concept));
+  }
+
+  /**
+   * Like {@link #ofType}, with the types that decide on such a review: see {@link
+   * ReviewCategories}.
+   */
+  PartnershipFigures inCategory(String category) {
+    List<String> types =
+        ReviewCategories.typesIn(caller.framework(), category).stream()
+            .map(ReviewType::id)
+            .toList();
+    return category.equals(Comparison.ALL_TYPES)
         ? this
-        : only(review -> conceptOf(review).equals(concept));
+        : only(review -> review.concept().equals(category) || types.contains(review.type()));
+  }
+
+  /** Whether it carries out reviews in a category, or once did. */
+  boolean takesPartIn(String category) {
+    return category.equals(Comparison.ALL_TYPES)
+        || !figures.records().isEmpty()
+        || !ReviewCategories.typesIn(caller.framework(), category).isEmpty();
   }
 
   /** Returns the figures of each type that has a review, in alphabetical order. */
   public Map<String, PartnershipFigures> byType() {
     Map<String, PartnershipFigures> types = new TreeMap<>();
-    figures.reviews().forEach(review -> types.computeIfAbsent(conceptOf(review), this::ofType));
+    figures.reviews().forEach(review -> types.computeIfAbsent(review.concept(), this::ofType));
     return types;
-  }
-
-  /** The present policy classifies a review, so that one type is never split by its versions. */
-  public String conceptOf(ReviewSummary review) {
-    ReviewType type = caller.framework().reviews().get(review.type());
-    return type == null ? review.concept() : type.concept();
   }
 
   public boolean shows(Measure measure) {

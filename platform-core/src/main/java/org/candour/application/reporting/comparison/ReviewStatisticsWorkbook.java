@@ -83,9 +83,7 @@ public record ReviewStatisticsWorkbook(PartnershipFigures all)
       List<Object> cells =
           new ArrayList<>(
               List.of(
-                  review.reference(),
-                  Sentence.capitalise(all.conceptOf(row.review())),
-                  review.received()));
+                  review.reference(), Sentence.capitalise(review.concept()), review.received()));
       for (Stage stage : Stage.values()) {
         cells.add(Optional.<Object>ofNullable(review.days().get(stage)).orElse(""));
       }

@@ -22,6 +22,8 @@ import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.Northshire;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.DisplayName;
@@ -173,5 +175,52 @@ class ComparisonTest {
 
     assertThat(elapsed.median()).contains(30L);
     assertThat(elapsed.fourInFive()).contains(50L);
+  }
+
+  @Test
+  void count_a_stored_deadline_as_overdue_once_it_passes_and_a_concern_when_it_arose() {
+    ReviewSummary row = reviews(1, 2025, "none", 10).get(0);
+    ReviewFigures conduct =
+        new ReviewFigures(
+            "",
+            "",
+            "kind",
+            row.received(),
+            Map.of(),
+            Set.of(),
+            0,
+            Map.of(Concern.OVERDUE, List.of(TODAY), Concern.DISSENT, List.of(row.received())));
+    List<ReviewSummary> rows =
+        List.of(
+            new ReviewSummary(
+                "",
+                "",
+                "",
+                row.kind(),
+                "",
+                "",
+                "kind",
+                row.received(),
+                row.decision(),
+                row.limit(),
+                row.signedOff(),
+                row.published(),
+                row.ended(),
+                row.position(),
+                List.of(),
+                List.of(),
+                0,
+                Optional.of(conduct),
+                row.route()));
+
+    assertThat(
+            Stream.of("2025", "2026")
+                .map(
+                    year ->
+                        figures(rows, years(year, "").orElseThrow(), ReviewSummaries.Access.OPEN)))
+        .map(
+            figures ->
+                List.of(figures.count(Measure.DISSENT), figures.count(Measure.DEADLINE_OVERDUE)))
+        .containsExactly(List.of(1, 0), List.of(0, 1));
   }
 }

@@ -46,7 +46,7 @@ public record ComparisonPage(
             .filter(
                 each ->
                     ComparisonService.chosenType(
-                            ComparisonService.concepts(List.of(each.caller().framework())),
+                            ComparisonService.categories(List.of(each.caller().framework())),
                             comparison.concept())
                         .isPresent())
             .map(each -> Link.to(each.name(), listUrl(each) + filter.query()))
