@@ -1,6 +1,7 @@
 package org.candour.config;
 
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.error.ErrorCollector;
@@ -82,6 +83,13 @@ public final class FrameworkReader {
   public Optional<UnvalidatedFramework> readUnvalidated(String yaml, ErrorCollector syntaxErrors) {
     return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), syntaxErrors)
         .map(tree -> unvalidated(cachedStructure(yaml, tree)));
+  }
+
+  /** Returns the date by which a framework is to be reviewed, if it gives one. */
+  public Optional<LocalDate> reviewDate(String yaml) {
+    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), new ErrorCollector())
+        .flatMap(tree -> cachedStructure(yaml, tree).header().reviewDate())
+        .map(FrameworkHeader.ReviewDate::day);
   }
 
   private static UnvalidatedFramework unvalidated(Structure structure) {

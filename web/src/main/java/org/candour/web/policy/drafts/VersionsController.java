@@ -20,10 +20,12 @@ import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -43,6 +45,7 @@ public class VersionsController extends AbstractController {
   @Inject VersionService versionService;
   @Inject TemplateService templateService;
   @Inject DraftService draftService;
+  @Inject PageClock clock;
 
   @GET
   public Response all(@QueryParam("done") @Nullable String done) {
@@ -55,7 +58,8 @@ public class VersionsController extends AbstractController {
             versionService.all(caller.user()),
             templateService.all(caller.user()),
             new ComparablePolicyTexts(draftService, versionService, templateService, caller)
-                .choices()));
+                .choices(),
+            LondonTime.dayOf(clock.instant())));
   }
 
   /** Shows any version in plain language, including one awaiting approval. */

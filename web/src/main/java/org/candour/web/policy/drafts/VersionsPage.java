@@ -1,5 +1,6 @@
 package org.candour.web.policy.drafts;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.Caller;
@@ -7,6 +8,7 @@ import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
+import org.candour.config.FrameworkReader;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;
@@ -18,6 +20,7 @@ import org.candour.web.policy.ApprovalResponseFormatter;
  *
  * @param choices the texts that can be compared
  * @param oldest the default text to compare with the newest
+ * @param review says when the version in force is due for review; empty if it gives no date
  */
 public record VersionsPage(
     List<Row> rows,
@@ -25,7 +28,8 @@ public record VersionsPage(
     List<Link> choices,
     String oldest,
     String draft,
-    boolean canEdit) {
+    boolean canEdit,
+    String review) {
   /**
    * One version.
    *
@@ -48,7 +52,11 @@ public record VersionsPage(
       String cases) {}
 
   static VersionsPage of(
-      Caller caller, List<VersionView> all, List<TemplateView> templates, List<Link> choices) {
+      Caller caller,
+      List<VersionView> all,
+      List<TemplateView> templates,
+      List<Link> choices,
+      LocalDate today) {
     String origin = origin(caller, templates);
     return new VersionsPage(
         all.stream().map(versionView -> row(caller, versionView, all, origin)).toList(),
@@ -56,7 +64,26 @@ public record VersionsPage(
         choices,
         oldest(all, choices),
         PolicyUrls.draft(caller),
-        caller.canEditPolicy());
+        caller.canEditPolicy(),
+        all.stream()
+            .filter(version -> version.status() == Status.IN_FORCE)
+            .flatMap(version -> version.policy().stream())
+            .findFirst()
+            .map(policy -> review(policy.text(), today))
+            .orElse(""));
+  }
+
+  static String review(String policy, LocalDate today) {
+    return new FrameworkReader()
+        .reviewDate(policy)
+        .map(
+            due ->
+                due.isBefore(today)
+                    ? "The review of this policy is overdue. It was due by "
+                        + LondonTime.format(due)
+                        + "."
+                    : "This policy is due for review by " + LondonTime.format(due) + ".")
+        .orElse("");
   }
 
   /** Returns the oldest version or, if there is only one, the next available choice. */

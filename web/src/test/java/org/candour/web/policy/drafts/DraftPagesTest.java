@@ -408,11 +408,22 @@ class DraftPagesTest {
   }
 
   @Test
+  void say_when_the_policy_is_due_for_review() {
+    String policy = "to be reviewed by: 2021-04-30";
+
+    assertEquals(
+        "This policy is due for review by 30 April 2021.",
+        VersionsPage.review(policy, LocalDate.of(2021, 4, 30)));
+    assertTrue(VersionsPage.review(policy, LocalDate.of(2021, 5, 1)).contains("is overdue"));
+  }
+
+  @Test
   void show_the_status_of_each_version_and_compare_any_two() {
     List<VersionView> all =
         List.of(version(Status.SCHEDULED, false), version(Status.IN_FORCE, false));
     List<Link> choices = List.of(Link.to("Version 2", "2"), Link.to("Template: The core", "core"));
-    String html = page("versions.vm", VersionsPage.of(caller(), all, List.of(), choices));
+    String html =
+        page("versions.vm", VersionsPage.of(caller(), all, List.of(), choices, LocalDate.EPOCH));
     assertTrue(html.contains("/policy/versions/3/withdrawal"), html);
     assertTrue(html.contains("Written by Ann Carter"), html);
     VersionView first =
@@ -433,7 +444,9 @@ class DraftPagesTest {
       String came =
           with.isEmpty() ? "Supplied with the service" : "Created from the template “The core”";
       String singleVersionPage =
-          page("versions.vm", VersionsPage.of(caller(), List.of(first), with, choices));
+          page(
+              "versions.vm",
+              VersionsPage.of(caller(), List.of(first), with, choices, LocalDate.EPOCH));
       assertTrue(singleVersionPage.contains(came), singleVersionPage);
     }
     assertTrue(html.contains("<option value=\"core\">Template: The core"), html);
