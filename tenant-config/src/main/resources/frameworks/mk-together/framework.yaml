@@ -13,6 +13,7 @@ changes: >-
   recorded with its meeting. Tasks to invite the family and practitioners to contribute end when the final report is signed off.
   In a child's case, the panel records its outcome, the criteria and its reasons. Learning, good practice, safety and the view on a national
   review are written once, in the report. Many tasks now have a sentence of guidance, and referrals ask for the person's name first.
+  The partners confirm the resolution of a dispute that the scrutineer has facilitated.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -1626,7 +1627,7 @@ reviews:
 
   adult-rapid-review:
     name: Rapid Review (adult)
-    concept: adult review
+    concept: rapid review
     rule: MK-G-02
     says: In an adult's case, threshold agreement and a rapid review come before any Safeguarding Adult Review. There is no notification stage.
     cites: Thresholds, Appendix 2
@@ -2084,7 +2085,7 @@ reviews:
 
   domestic-homicide-rapid-review:
     name: Rapid Review (domestic homicide)
-    concept: domestic abuse death review
+    concept: rapid review
     rule: MK-G-03
     says: In a domestic homicide case, a referral and a rapid review come before the full review.
     cites: Thresholds, Appendix 3
@@ -3381,7 +3382,7 @@ reviews:
     says: The safeguarding partners resolve disputes themselves. If there is no majority view, the scrutineer facilitates a resolution.
     cites: Handbook, Disputes and whistleblowing
     level: refuse
-    assumed: The MK Together Team records the outcome of the partners' discussion.
+    assumed: The MK Together Team records the outcome of the partners' discussion. A resolution that the scrutineer facilitates stands once the Lead Safeguarding Partners confirm it.
     matter: yes
     reference prefix: DISP
     register: Disputes
@@ -3412,6 +3413,16 @@ reviews:
         after: [{ partners-view: no-majority }]
         rule: MK-J-04
         asks: { dispute-resolution: { name: Resolution, takes: text, rule: MK-J-04 } }
+      resolution-confirmed:
+        decision: Partners' confirmation of the resolution
+        task: Confirm the resolution
+        done: Partners' decision on the resolution recorded
+        who: lsp
+        phase: With the partners
+        after: [facilitation]
+        rule: MK-J-04
+        options: { confirmed: Confirmed, not-confirmed: { name: Ask the scrutineer to continue, reopens: facilitation } }
+        if they disagree: not set
 
   policy-consultation:
     name: Policy consultation

@@ -139,6 +139,18 @@ public final class ValidationResult {
     marks.add(new EntryFlag(EntryFlag.Kind.NOTE, rule.map(r -> r.id().value()), message));
   }
 
+  /**
+   * Refuses an act that would not count, although its rule only warns. A report of the past, or a
+   * released client's act, is recorded without effect.
+   */
+  public void refuseOrLeaveOwed(Reason reason, String message) {
+    if (strictness == Strictness.FULL && basis == EntryBasis.ACT) {
+      addViolation(reason.withRule(reason.rule().orElseThrow().at(Enforcement.REFUSE)));
+    }
+    waits = true;
+    flag(EntryFlag.Kind.BREACH, reason, message);
+  }
+
   /** Makes the entry ineffective until it is confirmed. */
   public void waits(String message) {
     waits = true;
