@@ -308,6 +308,110 @@ paths:
             "*/*":
               schema: { type: string, format: binary }
         "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/audit/report:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getAuditReport
+      tags: [matters]
+      summary: Get the report that is drafted from an audit
+      description: >
+        Not found if the caller cannot read every agency's answers, or a report written elsewhere was sent instead.
+      responses:
+        "200":
+          description: The report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DraftedAuditReport" }
+  /partnerships/{partnership}/cases/{reference}/audit/report/sections/{section}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: section, in: path, required: true, description: "The section's id, from the report.", schema: { type: string, maxLength: 100 } }
+    post:
+      operationId: saveAuditReportSection
+      tags: [matters]
+      summary: Save a section of an audit's report
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AuditReportText" }
+            example: { text: Neglect was recognised late. }
+      responses:
+        "200":
+          description: The report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DraftedAuditReport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/DraftChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/audit/report/submission:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: sendAuditReport
+      tags: [matters]
+      summary: Send an audit's report for approval
+      description: >
+        Attaches the PDF as the next version of `document`, and completes `step`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AuditReportSubmission" }
+            example: {}
+      responses:
+        "200":
+          description: The report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DraftedAuditReport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/audit/report/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getAuditReportWord
+      tags: [matters]
+      summary: Download an audit's report as a Word document
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/cases/{reference}/audit/report/pdf:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getAuditReportPdf
+      tags: [matters]
+      summary: Download an audit's report as a tagged PDF
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
   /partnerships/{partnership}/cases/{reference}/audit/entries:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -786,6 +890,24 @@ components:
       x-record: org.candour.api.assurance.audit.AuditResponse
       properties:
         step: { description: The step whose returns are the forms. }
+    DraftedAuditReport:
+      x-record: org.candour.api.assurance.audit.AuditReportResponse
+    DraftedAuditSection:
+      x-record: org.candour.api.assurance.audit.AuditReportResponse$Section
+    DraftedAuditTable:
+      x-record: org.candour.api.assurance.audit.AuditReportResponse$Table
+    AuditReportText:
+      type: object
+      additionalProperties: false
+      properties:
+        text: { type: string, description: Omit it to draft the section from the record again. }
+        revision: { type: integer, format: int64, description: The revision that the text is based on. Omit it for the first save. }
+        matchReason: { type: string, description: Why words that may identify a person can be shared. }
+    AuditReportSubmission:
+      type: object
+      additionalProperties: false
+      properties:
+        matchReason: { type: string, description: Why words that may identify a person can be shared. }
     AuditQuestion:
       x-record: org.candour.api.assurance.audit.AuditResponse$Asked
       properties:

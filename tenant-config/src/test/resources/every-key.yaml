@@ -312,11 +312,12 @@ reviews:
     score: [likelihood]
     next agenda: [escalated]
     holds meeting actions: no
-    audit: { of: case files, answered at: forms, rule: WS-A-01, grades: [Good, Poor], questions: { overall: { name: How good?, answered with: grade, rule: WS-A-01 } } }
+    audit: { of: case files, answered at: forms, report: write-up, rule: WS-A-01, grades: [Good, Poor], questions: { overall: { name: How good?, answered with: grade, rule: WS-A-01 } } }
     referral: { rule: WS-A-01, asks: { about: { name: Which cases?, takes: cases }, likelihood: { name: How likely?, one of: { low: Low, high: High } } } }
     steps:
       watched: { duty: Watched, who: manager, rule: WS-A-01, phase: Watching, met by: meeting of panel, by: { answer: next-look }, asks: { next-look: { name: Next look, takes: date, personal: no } } }
       forms: { duty: Forms, who: each involved agency, rule: WS-A-01, set by case: Some day. }
+      written-up: { duty: Written up, who: manager, rule: WS-A-01, set by case: Some day., asks: { write-up: { name: Write-up, takes: document } } }
       escalated: { decision: Escalated risk, who: panel, rule: WS-A-01, options: { noted: Noted }, if they disagree: not set }
   check:
     name: Check of decisions

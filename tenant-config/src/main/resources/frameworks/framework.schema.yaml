@@ -3708,7 +3708,7 @@ $defs:
         title: Is it repeated for each item on a list?
         description: The list that the step is repeated for. `unchanged result` is for a decision, and the others are for a
           duty.
-        enum: [family member, practitioner, promise, urgent concern, action, completed action, unchanged result]
+        enum: [family member, practitioner, promise, urgent concern, action, completed action, unchanged result, finding of good practice]
         examples: [family member]
       any number of times:
         title: Can it be recorded any number of times?
@@ -4212,7 +4212,7 @@ $defs:
         title: Is it repeated for each item on a list?
         description: The list that the step is repeated for. `unchanged result` is for a decision, and the others are for a
           duty.
-        enum: [family member, practitioner, promise, urgent concern, action, completed action, unchanged result]
+        enum: [family member, practitioner, promise, urgent concern, action, completed action, unchanged result, finding of good practice]
         examples: [family member]
       any number of times:
         title: Can it be recorded any number of times?
@@ -5270,6 +5270,12 @@ $defs:
         description: The duty of each involved agency that its last form completes.
         $ref: '#/$defs/text'
         examples: [returns]
+      report:
+        title: Which document is drafted from the audit?
+        description: The id of a question that takes a document. It is drafted from the results, findings and actions, and sending
+          it completes that question's step.
+        $ref: '#/$defs/text'
+        examples: [audit-report-document]
       grades:
         title: Grades
         x-first: true
@@ -5695,11 +5701,11 @@ $defs:
                           description: Items are added to the case's lists, with anything that they need first.
                           anyOf:
                             - enum: [family member, practitioner, promise, subject, urgent concern, recommendation, action,
-                                accepted action, completed action, improved result, unchanged result]
+                                accepted action, completed action, improved result, unchanged result, finding of good practice]
                             - type: array
                               items:
                                 enum: [family member, practitioner, promise, subject, urgent concern, recommendation, action,
-                                  accepted action, completed action, improved result, unchanged result]
+                                  accepted action, completed action, improved result, unchanged result, finding of good practice]
                           examples: ['[family member, family member]']
                     else:
                       if:

@@ -1476,24 +1476,25 @@ examples:
       - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
 
   case-file-good-practice-asked:
-    name: The report of a case file audit says whether it found good practice
+    name: Good practice is acknowledged only if a case file audit found some
     rules: [DU-O-05]
     from: audit-opened
     given: [{ at: 2026-05-11, reach: audit-report }]
     rows:
       - { then: { steps: { practice-acknowledged: not asked } } }
-      - { when: { do: audit-report, without: good-practice-found }, then: { marked: { note: [DU-O-05] }, steps: { practice-acknowledged: not asked } } }
+      - { when: { do: audit-report, without: good-practice-found }, then: { marked: { note: none }, steps: { practice-acknowledged: not asked } } }
       - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
       - { when: { facts: { good-practice-found: yes } }, then: { steps: { practice-acknowledged: waits } } }
+      - { when: { add: finding of good practice }, then: { steps: { practice-acknowledged: waits } } }
 
   case-file-good-practice-named:
     name: The good practice found by a case file audit is described to the Senior Management Team
     rules: [DU-O-05]
     from: audit-opened
-    given: [{ at: 2026-05-11, reach: audit-report }, { do: audit-report, answers: { good-practice-found: yes } }]
+    given: [{ at: 2026-05-11, reach: audit-report }, { add: finding of good practice }, { do: audit-report, without: good-practice-found }]
     rows:
       - { when: { do: practice-acknowledged }, then: { marked: { note: none }, steps: { practice-acknowledged: met }, tells: { practice-acknowledged: [Senior Management Team] } } }
-      - { when: { do: practice-acknowledged, without: practice-praised }, then: { marked: { note: [DU-O-05] } } }
+      - { when: { do: practice-acknowledged, without: practice-praised }, then: { marked: { note: none } } }
 
   audit-plan:
     name: The Quality Assurance and Performance Sub Group, led by its chair, agrees the plan before work on it starts
@@ -1977,28 +1978,29 @@ examples:
     rows:
       - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, ratified-for-an-adult: not asked, plan-agreed: open } } }
       - { when: { do: audit-report, without: event-conclusions }, then: { refused: [DU-T-10] } }
-      - { when: { do: audit-report, without: main-findings }, then: { refused: [DU-T-11] } }
+      - { when: { do: audit-report, without: main-findings }, then: { steps: { audit-report: met } } }
       - { when: { do: audit-report, without: audit-report-document }, then: { refused: [DU-T-11] } }
 
   several-subjects-good-practice-asked:
-    name: The report of a multi-agency audit says whether it found good practice
+    name: Good practice is acknowledged only if a multi-agency audit found some
     rules: [DU-O-05]
     from: several-subjects
     given: [{ do: learning-event }]
     rows:
       - { then: { steps: { practice-acknowledged: not asked } } }
-      - { when: { do: audit-report, without: good-practice-found }, then: { marked: { note: [DU-O-05] }, steps: { practice-acknowledged: not asked } } }
+      - { when: { do: audit-report, without: good-practice-found }, then: { marked: { note: none }, steps: { practice-acknowledged: not asked } } }
       - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
       - { when: { facts: { good-practice-found: yes } }, then: { steps: { practice-acknowledged: waits } } }
+      - { when: { add: finding of good practice }, then: { steps: { practice-acknowledged: waits } } }
 
   several-subjects-good-practice-named:
     name: The good practice found by a multi-agency audit is described to the Senior Management Team
     rules: [DU-O-05]
     from: several-subjects
-    given: [{ do: learning-event }, { do: audit-report, answers: { good-practice-found: yes } }]
+    given: [{ do: learning-event }, { add: finding of good practice }, { do: audit-report, without: good-practice-found }]
     rows:
       - { when: { do: practice-acknowledged }, then: { marked: { note: none }, steps: { practice-acknowledged: met }, tells: { practice-acknowledged: [Senior Management Team] } } }
-      - { when: { do: practice-acknowledged, without: practice-praised }, then: { marked: { note: [DU-O-05] } } }
+      - { when: { do: practice-acknowledged, without: practice-praised }, then: { marked: { note: none } } }
 
   several-subjects-readers-in-turn:
     name: Agencies and the ratifying groups read the report of a multi-agency audit only once it is sent

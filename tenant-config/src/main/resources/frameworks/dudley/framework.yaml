@@ -1807,7 +1807,7 @@ reviews:
         guidance: ["Include the findings, recommendations and a proposed action plan."]
         asks:
           audit-report-document: { name: Audit report, takes: document, newly required: yes, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
-          good-practice-found: { rule: DU-O-05, newly required: yes }
+          good-practice-found: { rule: DU-O-05, replaced by: the record }
           parts-there: { name: "Does the report include findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11, replaced by: guidance }
         set by case: The framework does not set a deadline.
       practice-acknowledged:
@@ -1815,6 +1815,7 @@ reviews:
         task: Acknowledge the good practice
         done: Good practice acknowledged
         who: business-manager
+        for each: finding of good practice
         when: { fact: good-practice-found, if not known: no }
         after: [audit-report]
         rule: DU-O-05
@@ -1822,7 +1823,7 @@ reviews:
         cites: Framework, Feedback and Reporting
         level: remind
         tells: [Senior Management Team]
-        asks: { practice-praised: { name: What practice is being acknowledged?, takes: text, rule: DU-O-05 } }
+        asks: { practice-praised: { name: What practice is being acknowledged?, takes: text, rule: DU-O-05, replaced by: the record } }
       ratified-for-a-child:
         decision: Findings on a child's case ratified
         task: Ratify the findings of the child's audit
@@ -1947,6 +1948,7 @@ reviews:
     audit:
       of: case files
       answered at: returns
+      report: audit-report-document
       rule: DU-T-03
       also carries: [DU-T-02, DU-T-04]
       grades: [Outstanding, Good, Requires improvement, Inadequate]
@@ -1999,19 +2001,20 @@ reviews:
         guidance: ["Include the findings, recommendations and a proposed action plan."]
         asks:
           audit-report-document: { name: Audit report, takes: document, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
-          main-findings: { name: What are the main findings?, takes: text, rule: DU-T-11 }
+          main-findings: { name: What are the main findings?, takes: text, rule: DU-T-11, replaced by: the record }
           event-conclusions: { name: What did the learning event conclude from the findings?, takes: text, rule: DU-T-10 }
-          good-practice-found: { rule: DU-O-05 }
+          good-practice-found: { rule: DU-O-05, replaced by: the record }
       practice-acknowledged:
         duty: Good practice acknowledged
         task: Acknowledge the good practice
         done: Good practice acknowledged
         who: business-manager
+        for each: finding of good practice
         when: { fact: good-practice-found, if not known: no }
         after: [audit-report]
         rule: DU-O-05
         tells: [Senior Management Team]
-        asks: { practice-praised: { name: What practice is being acknowledged?, takes: text, rule: DU-O-05 } }
+        asks: { practice-praised: { name: What practice is being acknowledged?, takes: text, rule: DU-O-05, replaced by: the record } }
       ratified-for-a-child:
         decision: Findings on children's cases ratified
         task: Ratify the findings of the children's audit

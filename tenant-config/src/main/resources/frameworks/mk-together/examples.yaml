@@ -4325,7 +4325,7 @@ examples:
       - { do: learning-event }
     rows:
       - { when: { do: audit-report, without: audit-report-document }, then: { refused: [MK-T-01] } }
-      - { when: { do: audit-report, without: main-findings }, then: { refused: [MK-T-01] } }
+      - { when: { do: audit-report, without: main-findings }, then: { steps: { audit-report: met } } }
       - { when: { do: audit-report }, then: { steps: { findings-agreed: open } } }
 
   audit-findings-agreed:
@@ -4360,14 +4360,14 @@ examples:
       - { when: { decide: findings-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police], answers: { audit-report-document: 2 } }, then: { refused: [input] } }
 
   self-assessments-moderated:
-    name: The findings of the Section 11 audit follow the last self-assessment, or the end of moderation
+    name: The report of the Section 11 audit follows the last self-assessment, or the end of moderation
     rules: [MK-T-02]
     review: section-11-audit
     given: [{ at: 2026-03-02, refer: section-11-audit, answers: { assessments-due: 2026-06-30 } }, { involve: [probation] }, { do: sent }]
     rows:
-      - { then: { steps: { audit-findings: waits }, due: { MK-T-02: 2026-06-30 } } }
-      - { when: { by: probation, do: self-assessments }, then: { steps: { audit-findings: open } } }
-      - { when: { do: moderated }, then: { steps: { audit-findings: open } } }
+      - { then: { steps: { audit-report: waits, audit-findings: waits }, due: { MK-T-02: 2026-06-30 } } }
+      - { when: { by: probation, do: self-assessments }, then: { steps: { audit-report: open, audit-findings: waits } } }
+      - { when: { do: moderated }, then: { steps: { audit-report: open, audit-findings: waits } } }
 
   section-11-opened:
     name: The Section 11 audit has a date for self-assessments, and can give guidance
@@ -4398,8 +4398,11 @@ examples:
       - { involve: [probation] }
       - { do: sent }
       - { by: probation, do: self-assessments }
+      - { do: audit-report }
     rows:
-      - { when: { decide: audit-findings, option: agreed, present: [delivery/council-adults, delivery/health, delivery/police], without: audit-conclusions }, then: { marked: { note: [MK-C-09, MK-T-02] } } }
+      - { when: { decide: audit-findings, option: sent-back, present: [delivery/council-adults, delivery/health, delivery/police] }, then: { steps: { audit-report: open, audit-findings: waits } } }
+      - { when: { decide: audit-findings, option: agreed, present: [delivery/council-adults, delivery/health, delivery/police], answers: { audit-report-document: 2 } }, then: { refused: [input] } }
+      - { when: { decide: audit-findings, option: agreed, present: [delivery/council-adults, delivery/health, delivery/police], without: audit-conclusions }, then: { marked: { note: [MK-C-09] } } }
       - { when: { decide: audit-findings, option: agreed, present: [delivery/council-adults, delivery/health, delivery/police] }, then: { steps: { audit-findings: met } } }
       - { when: { decide: audit-findings, option: repeat, present: [delivery/council-adults, delivery/health, delivery/police], without: audit-conclusions }, then: { steps: { self-assessments: open }, marked: { note: [MK-C-09] } } }
 

@@ -3535,6 +3535,7 @@ reviews:
     audit:
       of: case files
       answered at: returns
+      report: audit-report-document
       grades: [Outstanding, Good, Requires improvement, Inadequate]
       questions:
         risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
@@ -3568,7 +3569,7 @@ reviews:
         rule: MK-T-01
         asks:
           audit-report-document: { name: Audit report, takes: document, rule: MK-T-01, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
-          main-findings: { name: What are the main findings?, takes: text, rule: MK-T-01 }
+          main-findings: { name: What are the main findings?, takes: text, rule: MK-T-01, replaced by: the record }
       findings-agreed:
         decision: Findings and action plan agreed
         task: Agree the findings and action plan
@@ -3599,6 +3600,7 @@ reviews:
     audit:
       of: organisations
       answered at: self-assessments
+      report: audit-report-document
       grades: [Not met, Partly met, Mostly met, Fully met]
       questions:
         leadership: { name: A senior leader is answerable for safeguarding children and promotes it., answered with: grade }
@@ -3623,16 +3625,28 @@ reviews:
         by: { answer: assessments-due }
         needed until: audit-findings
         asks: { self-assessment: { name: How does your agency meet each standard?, takes: text } }
+      audit-report:
+        duty: Audit report written
+        task: Write the audit report
+        done: Audit report written
+        who: mk-together-team
+        after one of: [self-assessments, moderated]
+        newly required: yes
+        rule: MK-T-02
+        asks: { audit-report-document: { name: Audit report, takes: document, rule: MK-T-02 } }
       audit-findings:
         decision: Findings of the audit
         task: Agree the findings
         done: Decision on the findings recorded
         who: delivery
         after one of: [self-assessments, moderated]
+        after: [audit-report]
         rule: MK-T-02
-        options: { agreed: Agreed, repeat: { name: Ask the agencies again, reopens: self-assessments } }
+        options: { agreed: Agreed, repeat: { name: Ask the agencies again, reopens: [self-assessments, audit-report] }, sent-back: { name: Send the report back for changes, reopens: [audit-report] } }
         if they disagree: not set
-        asks: { audit-conclusions: { name: Findings, takes: text, for: agreed, rule: MK-T-02 } }
+        asks:
+          audit-report-document: { name: Audit report, takes: document, newly required: yes, rule: MK-T-02, signs off: audit-report }
+          audit-conclusions: { name: Findings, takes: text, for: agreed, rule: MK-T-02, replaced by: the record }
 
   restraint-review:
     name: Review of restraint

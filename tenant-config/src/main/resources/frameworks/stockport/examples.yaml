@@ -1152,7 +1152,7 @@ examples:
     rows:
       - { when: { do: audit-report }, then: { steps: { audit-report: met, findings-agreed: open } } }
       - { when: { do: audit-report, without: audit-report-document }, then: { refused: [ST-T-01] } }
-      - { when: { do: audit-report, without: main-findings }, then: { refused: [ST-T-01] } }
+      - { when: { do: audit-report, without: main-findings }, then: { steps: { audit-report: met } } }
 
   audit-findings-agreed:
     name: The Audit and Monitoring Sub Group agrees the findings and action plan, or sends the report back

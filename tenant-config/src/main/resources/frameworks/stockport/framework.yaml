@@ -1288,6 +1288,7 @@ reviews:
     audit:
       of: case files
       answered at: returns
+      report: audit-report-document
       grades: [Outstanding, Good, Requires improvement, Inadequate]
       questions:
         risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
@@ -1320,7 +1321,7 @@ reviews:
         rule: ST-T-01
         asks:
           audit-report-document: { name: Audit report, takes: document, rule: ST-T-01, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
-          main-findings: { name: What are the main findings?, takes: text, rule: ST-T-01 }
+          main-findings: { name: What are the main findings?, takes: text, rule: ST-T-01, replaced by: the record }
       findings-agreed:
         decision: Findings and action plan agreed
         task: Agree the findings and action plan

@@ -153,4 +153,4 @@ examples:
     review: section-11-audit
     given: [{ at: 2026-09-07, refer: section-11-audit, answers: { assessments-due: 2026-10-30 } }, { involve: [hospitals, education] }, { do: sent }, { by: hospitals, do: self-assessments }]
     when: { do: moderated }
-    then: { steps: { audit-findings: open }, due: { NA-S-03: 2026-10-30 } }
+    then: { steps: { audit-report: open, audit-findings: waits }, due: { NA-S-03: 2026-10-30 } }

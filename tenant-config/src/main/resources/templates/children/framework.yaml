@@ -688,6 +688,7 @@ reviews:
     audit:
       of: case files
       answered at: returns
+      report: audit-report-document
       grades: [Outstanding, Good, Requires improvement, Inadequate]
       questions:
         risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
@@ -720,7 +721,7 @@ reviews:
         rule: NA-C-31
         asks:
           audit-report-document: { name: Audit report, takes: document, rule: NA-C-31, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
-          main-findings: { name: What are the main findings?, takes: text, rule: NA-C-31 }
+          main-findings: { name: What are the main findings?, takes: text, rule: NA-C-31, replaced by: the record }
       findings-agreed:
         decision: Findings and action plan agreed
         task: Agree the findings and action plan
@@ -755,6 +756,7 @@ reviews:
     audit:
       of: organisations
       answered at: self-assessments
+      report: audit-report-document
       grades: [Not met, Partly met, Mostly met, Fully met]
       questions:
         leadership: { name: A senior leader is answerable for safeguarding children and promotes it., answered with: grade }
@@ -771,16 +773,27 @@ reviews:
       concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: business-manager, for each: urgent concern, even when closed: yes, rule: NA-S-03, set by case: Each concern is due on the day it is raised. }
       moderated: { duty: Moderation finished, task: Finish moderating the self-assessments, done: Moderation finished, who: business-manager, after: [sent], needed until: audit-findings, rule: NA-S-03, guidance: ["Compare each organisation's grades with its evidence before the findings go to the safeguarding partners."] }
       self-assessments: { duty: Self-assessment returned, task: Send your agency's self-assessment, done: Self-assessment returned, who: each involved agency, after: [sent], needed until: audit-findings, rule: NA-S-03, by: { answer: assessments-due } }
+      audit-report:
+        duty: Audit report written
+        task: Write the audit report
+        done: Audit report written
+        who: business-manager
+        after: [moderated]
+        newly required: yes
+        rule: NA-S-03
+        asks: { audit-report-document: { name: Audit report, takes: document, rule: NA-S-03 } }
       audit-findings:
         decision: Findings of the audit
         task: Agree the findings
         done: Decision on the findings recorded
         who: safeguarding-partners
-        after: [moderated]
+        after: [moderated, audit-report]
         rule: NA-S-03
-        options: { agreed: Agreed, repeat: { name: Moderate again, reopens: moderated } }
+        options: { agreed: Agreed, repeat: { name: Moderate again, reopens: [moderated, audit-report] }, sent-back: { name: Send the report back for changes, reopens: [audit-report] } }
         if they disagree: not set
-        asks: { audit-conclusions: { name: Findings, takes: text, for: agreed, rule: NA-S-03 } }
+        asks:
+          audit-report-document: { name: Audit report, takes: document, newly required: yes, rule: NA-S-03, signs off: audit-report }
+          audit-conclusions: { name: Findings, takes: text, for: agreed, rule: NA-S-03, replaced by: the record }
 
   partnership-bulletin:
     name: Partnership bulletin

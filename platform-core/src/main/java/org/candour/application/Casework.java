@@ -1,5 +1,6 @@
 package org.candour.application;
 
+import org.candour.application.assurance.audit.AuditReportService;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -291,6 +292,9 @@ public class Casework {
   public AuditService audits() {
     return new AuditService(runner, queries);
   }
+
+@Produces
+public AuditReportService auditReports() { return new AuditReportService(runner, queries, cases()); }
 
   @Produces
   public ReportService reports() {

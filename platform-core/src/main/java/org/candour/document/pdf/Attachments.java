@@ -121,7 +121,7 @@ final class Attachments implements AutoCloseable {
     addIf(text.has(Feature.TRACKED_CHANGES), Remark.TRACKED_CHANGES, remarks);
     addIf(text.has(Feature.COMMENTS), Remark.COMMENTS, remarks);
     addIf(
-        !passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(scripts::canPrint),
+        !passages.stream().flatMap(PlainPassages::texts).allMatch(scripts::canPrint),
         Remark.LETTERS,
         remarks);
     Optional<byte[]> converted = convertFrom.flatMap(from -> conversions.toPdf(file, from, text));

@@ -154,7 +154,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   }
 
   String warning(List<Passage> passages, String subject) {
-    return passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(scripts::canPrint)
+    return passages.stream().flatMap(PlainPassages::texts).allMatch(scripts::canPrint)
         ? ""
         : "<p><strong>Some names or words here are in letters that cannot be printed. Read "
             + subject
@@ -264,30 +264,6 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   static String blankPages(int count) {
     String page = "<p>This page is left empty, so that all others keep their number.</p>";
     return ("<div class=\"sheet\">" + page + "</div>").repeat(count);
-  }
-
-  static Stream<String> texts(Passage passage) {
-    return PlainPassages.of(passage).flatMap(BookletHtmlBuilder::plainTexts);
-  }
-
-  private static Stream<String> plainTexts(Passage passage) {
-    if (passage instanceof Passage.Answer answer) {
-      return Stream.of(answer.question(), answer.text());
-    }
-    if (passage instanceof Passage.Table table) {
-      List<String> all = new ArrayList<>(table.heads());
-      table.rows().forEach(all::addAll);
-      return all.stream();
-    }
-    if (passage instanceof Passage.Points points) {
-      return points.texts().stream();
-    }
-    if (passage instanceof Passage.Picture picture) {
-      return Stream.of(picture.drawing().description());
-    }
-    return passage instanceof Passage.Heading heading
-        ? Stream.of(heading.text())
-        : Stream.of(((Passage.Words) passage).text());
   }
 
   /**

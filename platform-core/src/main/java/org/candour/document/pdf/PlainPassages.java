@@ -1,5 +1,6 @@
 package org.candour.document.pdf;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,4 +50,31 @@ public final class PlainPassages {
   private static Stream<Passage> words(String text) {
     return text.isEmpty() ? Stream.empty() : Stream.of(new Passage.Words(text));
   }
+
+/** Returns every text in a passage, in reading order. */
+public  static Stream<String> texts(Passage passage) {
+    return of(passage).flatMap(PlainPassages::plainTexts);
+  }
+
+  private static Stream<String> plainTexts(Passage passage) {
+    if (passage instanceof Passage.Answer answer) {
+      return Stream.of(answer.question(), answer.text());
+    }
+    if (passage instanceof Passage.Table table) {
+      List<String> all = new ArrayList<>(table.heads());
+      table.rows().forEach(all::addAll);
+      return all.stream();
+    }
+    if (passage instanceof Passage.Points points) {
+      return points.texts().stream();
+    }
+    if (passage instanceof Passage.Picture picture) {
+      return Stream.of(picture.drawing().description());
+    }
+    return passage instanceof Passage.Heading heading
+        ? Stream.of(heading.text())
+        : Stream.of(((Passage.Words) passage).text());
+  }
+
+
 }

@@ -36,7 +36,7 @@ public record PrintSize(long rows, long cells, long characters, long longestBloc
       List<List<String>> blocks =
           passage instanceof Passage.Table table
               ? table.rows()
-              : List.of(BookletHtmlBuilder.texts(passage).toList());
+              : List.of(PlainPassages.texts(passage).toList());
       rows += passage instanceof Passage.Table ? blocks.size() : 0;
       for (List<String> block : blocks) {
         long length = length(block);

@@ -50,7 +50,7 @@ public record ReportBlock(
   private static boolean hasContent(Passage passage, boolean numbered) {
     return passage instanceof Passage.Contents
         ? numbered
-        : BookletHtmlBuilder.texts(passage).anyMatch(text -> !text.isBlank());
+        : PlainPassages.texts(passage).anyMatch(text -> !text.isBlank());
   }
 
   /** A table with only a header row is not a table to a screen reader. */

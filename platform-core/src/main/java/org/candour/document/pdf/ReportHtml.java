@@ -173,7 +173,7 @@ final class ReportHtml {
               picture.heightInMillimetres(),
               picture.drawing().toPng()));
     } else {
-      BookletHtmlBuilder.texts(passage).forEach(words -> text("p", "", words));
+      PlainPassages.texts(passage).forEach(words -> text("p", "", words));
     }
   }
 

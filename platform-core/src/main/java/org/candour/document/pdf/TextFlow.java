@@ -40,7 +40,7 @@ final class TextFlow {
                 -1,
                 List.of(),
                 level,
-                PrintSize.cost(BookletHtmlBuilder.texts(passage).toList())));
+                PrintSize.cost(PlainPassages.texts(passage).toList())));
       }
       level = passage instanceof Passage.Heading ? "h3" : level;
     }

@@ -10,9 +10,10 @@ import org.candour.domain.rule.Rule;
  * @param returns the id of the step that each agency completes by answering the questions
  * @param grades the scale that an audit starts with. Its order says nothing about which is better
  * @param questions the questions that an audit starts with
+ * @param report the id of the document that is drafted from its results and findings
  */
 public record AuditRules(
-    Rule rule, Scope scope, String returns, List<String> grades, List<Standard> questions) {
+    Rule rule, Scope scope, String returns, List<String> grades, List<Standard> questions, Optional<String> report) {
   public AuditRules {
     grades = List.copyOf(grades);
     questions = List.copyOf(questions);

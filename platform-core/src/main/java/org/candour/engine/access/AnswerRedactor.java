@@ -1,5 +1,6 @@
 package org.candour.engine.access;
 
+import org.candour.domain.pathway.AuditReportTemplate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -289,7 +290,7 @@ final class AnswerRedactor {
     if (event instanceof ReportEvent report) {
       return assessment
           .review(report.review())
-          .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers))
+          .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers) || hidesAuditReport(review))
           .isPresent();
     }
     if (event instanceof FileAttached file) {
@@ -304,7 +305,12 @@ final class AnswerRedactor {
         .orElse(false);
   }
 
-  /** People can always see their own answers and those of their agency. */
+  /** An audit's report can be written before its step begins, when its paper is not yet listed. */
+private boolean hidesAuditReport(ReviewStatus review) {
+return AuditReportTemplate.of(review.type()).filter(report -> hidden.contains(new ReviewStepKey(review.review(), report.step().id()))).isPresent();
+}
+
+/** People can always see their own answers and those of their agency. */
   private boolean isOwn(JournalEntry entry) {
     return entry.metadata().by().person().equals(person)
         || agencyOf(entry.event()).map(agencies::contains).orElse(false);

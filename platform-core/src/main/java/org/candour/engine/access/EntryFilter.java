@@ -125,7 +125,7 @@ final class EntryFilter {
       return Disclosure.REDACTED;
     }
     return switch (EventTraits.of(event).audience()) {
-      case REVIEW -> Disclosure.wholeIf(reads);
+      case REVIEW -> Disclosure.wholeIf(reads && !(event instanceof ReportEvent.ReportSectionSaved && auditReader(journal).owes()));
       case REFERRAL ->
           Disclosure.wholeIf(
               reads || referralOf(journal, index).filter(this::seesReferral).isPresent());
@@ -153,14 +153,17 @@ final class EntryFilter {
     };
   }
 
-  private Disclosure audit(List<JournalEntry> journal, JournalEntry entry) {
+  private AuditReader auditReader(List<JournalEntry> journal) {
     if (auditReader == null) {
       auditReader = new AuditReader(reader, assessment, journal);
     }
-    if (auditReader.readsWhole(entry)) {
+    return auditReader; }
+
+private Disclosure audit(List<JournalEntry> journal, JournalEntry entry) {
+if (auditReader(journal).readsWhole(entry)) {
       return Disclosure.WHOLE;
     }
-    return auditReader.knowsOf((AuditEvent) entry.event())
+    return auditReader(journal).knowsOf((AuditEvent) entry.event())
         ? Disclosure.REDACTED
         : Disclosure.HIDDEN;
   }

@@ -432,13 +432,13 @@ public final class StepReader {
       return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
     List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
-    boolean hasItsActions = !items.actionsOfItsType(step).isEmpty();
-    if (!hasItsActions
-        && step.items().plan().forType().isPresent()
+    boolean hasItems = items.hasItems(step);
+    if (!hasItems
+        && StepItemsReader.dependsOnItems(step)
         && step.guard().onlyWhen().isEmpty()) {
       return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
-    if (!hasItsActions && step.guard().onlyWhen().isPresent()) {
+    if (!hasItems && step.guard().onlyWhen().isPresent()) {
       Finding finding = evaluate(step.guard().onlyWhen().get(), index.facts());
       if (finding.answer() == Answer.NO) {
         return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());

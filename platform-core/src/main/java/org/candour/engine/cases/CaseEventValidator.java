@@ -133,11 +133,7 @@ public final class CaseEventValidator {
     } else if (event instanceof PublicationEvent publicationEvent) {
       new PublicationValidator(context, caseFile, readership, result).validate(publicationEvent);
     } else if (event instanceof ReportEvent reportEvent) {
-      PeriodReportStatus.of(context.assessment(), caseFile.journal())
-          .ifPresentOrElse(
-              status -> new PeriodReportValidator(status, context, result).validate(reportEvent),
-              () ->
-                  new ReportValidator(context, caseFile, readership, result).validate(reportEvent));
+ReportValidator.validate(reportEvent, context, caseFile, readership, result);
     } else if (event instanceof CommentEvent commentEvent) {
       new CommentValidator(context, caseFile, result).validate(commentEvent);
     } else if (event instanceof LearningEvent learningEvent) {

@@ -1,5 +1,7 @@
 package org.candour.config.example;
 
+import org.candour.domain.journal.LearningEvent;
+import java.util.UUID;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +47,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     ACCEPTED_ACTION,
     COMPLETED_ACTION,
     IMPROVED_RESULT,
-    UNCHANGED_RESULT;
+    UNCHANGED_RESULT, FINDING_OF_GOOD_PRACTICE;
 
     String keyword() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -78,7 +80,8 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
                   Map.of(ContactFields.PROMISE, INVENTED)));
       case SUBJECT -> new ExampleAudit(runner, action).addSubject();
       case URGENT_CONCERN -> new ExampleAudit(runner, action).raiseConcern();
-      case RECOMMENDATION -> recommend();
+      case FINDING_OF_GOOD_PRACTICE -> findGoodPractice();
+case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
       case ACCEPTED_ACTION ->
           submit(
@@ -92,7 +95,13 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     }
   }
 
-  /** Gives a step the plan that it agrees, unless the example leaves out a question it replaces. */
+  private void findGoodPractice() {
+String finding = new UUID(0, count(LearningEvent.FindingRecorded.class)).toString();
+submit(new LearningEvent.FindingRecorded(runner.review(action), finding, Map.of(LearningEvent.FINDING, INVENTED)));
+submit(new LearningEvent.FindingClassified(runner.review(action), finding, List.of(run().caseFile().frameworks().themes(run().today()).all().get(0).id()), true, false, false, List.of()));
+}
+
+/** Gives a step the plan that it agrees, unless the example leaves out a question it replaces. */
   void supplyPlan(Step step, String option, ExampleCommand.Answers answers) {
     if (!step.items().makesPlan()
         || !PlanRequirements.agrees(step, option)

@@ -1,5 +1,6 @@
 package org.candour.config.lint;
 
+import org.candour.domain.pathway.AuditReportTemplate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +45,10 @@ final class AuditCheck implements SemanticChecks.Check {
                 "answered at: " + audit.returns(),
                 "anything but a duty of each involved agency that has no options, required questions or manager’s approval"));
       }
-      if (Set.copyOf(audit.grades()).size() < Math.max(2, audit.grades().size())
+      if (audit.report().isPresent() && AuditReportTemplate.of(type).filter(AuditReportTemplate::completesStep).isEmpty()) {
+found.add(conflict(path, "audit.report", "report: " + audit.report().get(), "anything but a document of one owner’s duty that has no options, and whose other required questions take text"));
+}
+if (Set.copyOf(audit.grades()).size() < Math.max(2, audit.grades().size())
           && audit.questions().stream()
               .anyMatch(standard -> standard.question().kind() == AuditQuestion.Kind.GRADED)) {
         found.add(

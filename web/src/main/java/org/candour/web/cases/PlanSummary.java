@@ -1,5 +1,7 @@
 package org.candour.web.cases;
 
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,7 +43,11 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
                   .toList(),
               url));
     }
-    if (step.items().reportsOnActions()) {
+    if (step.items().isFor(StepItems.ForEach.GOOD_PRACTICE)) {
+List<String> found = new LearningJournal(view.history()).findings().stream().filter(finding -> finding.filed().goodPractice() && finding.review().equals(review)).map(ReviewFinding::text).toList();
+return List.of(new PlanSummary("Good practice that was found", found, List.of(), url));
+}
+if (step.items().reportsOnActions()) {
       LocalDate today = LondonTime.dayOf(view.assessment().about());
       long completed =
           plan.actions().stream()

@@ -132,7 +132,8 @@ public enum FlashMessage {
   PERIOD_REPORT_SENT("Report sent for approval. Its figures are now frozen."),
   REPORT_SUBMITTED("Report sent for sign-off. It is now one of the signer’s tasks."),
   REPORT_READY("The report is ready for you to read and sign off."),
-  REPORT_SIGNED_OFF("Report signed off. It can now be downloaded and sent."),
+  AUDIT_REPORT_SENT("Report sent for approval."),
+REPORT_SIGNED_OFF("Report signed off. It can now be downloaded and sent."),
   REPORT_RETURNED("Report returned with your comments."),
   RELEASE_PREPARED(
       "The publication has been saved. Check the preview and the results of the search."),

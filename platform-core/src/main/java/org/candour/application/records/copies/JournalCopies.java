@@ -1,5 +1,8 @@
 package org.candour.application.records.copies;
 
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AuditEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -161,15 +164,18 @@ final class JournalCopies {
             .map(answer -> original(entry(answer.place())).sequence())
             .collect(Collectors.toSet());
     Map<String, Long> sections = new HashMap<>();
-    Optional<JournalEntry> document = Optional.empty();
+    boolean audit = journal.stream().anyMatch(entry -> entry.event() instanceof AuditEvent);
+boolean listedChanged = false;
+Optional<JournalEntry> document = Optional.empty();
     for (JournalEntry entry : journal) {
+listedChanged |= audit && changed.contains(entry.sequence()) && isListedInAuditReport(entry.event());
       if (entry.event() instanceof ReportEvent.ReportSectionSaved saved) {
         sections.put(saved.section(), entry.sequence());
       } else if (entry.event() instanceof FileEvent.FileAttached file
           && file.document().isPresent()) {
         document = Optional.of(entry);
       } else if (entry.event() instanceof ReportEvent.ReportFiguresFrozen
-          && (changed.contains(entry.sequence())
+          && (changed.contains(entry.sequence()) || listedChanged
               || !Collections.disjoint(changed, sections.values()))) {
         document
             .filter(
@@ -180,7 +186,11 @@ final class JournalCopies {
     }
   }
 
-  void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {
+  private static boolean isListedInAuditReport(JournalEvent event) {
+return event instanceof ReviewEvent.ReviewOpened || event instanceof AuditEvent.AuditQuestionsSet || event instanceof LearningEvent.FindingRecorded || event instanceof ActionPlanEvent;
+}
+
+void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {
     files(isCopy).forEach(file -> addFile(file, title.apply(file) + ", wherever it is shown"));
   }
 

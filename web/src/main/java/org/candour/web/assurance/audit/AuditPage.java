@@ -30,7 +30,7 @@ public record AuditPage(
     String requestUrl,
     List<OwnForms> own,
     List<AuditSubject> subjects,
-    boolean readsAll,
+    boolean readsAll, boolean hasReport,
     AuditGrid grid,
     List<QuestionSummary> questions) {
 
@@ -71,7 +71,7 @@ public record AuditPage(
             .map(agency -> ownForms(view, agency))
             .toList(),
         audit.subjects(),
-        view.readsAll(),
+        view.readsAll(), view.hasReport(),
         AuditGrid.of(view, gradeWanted),
         audit.questions().stream().map(question -> summary(view, question)).toList());
   }
@@ -98,33 +98,8 @@ public record AuditPage(
         question.text(),
         question.kind().label(),
         replies.isEmpty() ? "" : AuditUrls.of(view).answers(question.id()),
-        replies.isEmpty() || counted ? "" : describe(question, replies),
+        replies.isEmpty() || counted ? "" : view.describe(question),
         counted ? view.counts(question) : List.of());
   }
 
-  private static String describe(AuditQuestion question, List<AuditView.Reply> replies) {
-    long none = replies.stream().filter(reply -> reply.own().hasNoInformation()).count();
-    String answered =
-        (replies.size() - none)
-            + " answered"
-            + (none == 0 ? "." : ", " + none + " with no information.");
-    List<BigDecimal> numbers =
-        replies.stream().flatMap(reply -> reply.own().number().stream()).sorted().toList();
-    if (question.kind() != AuditQuestion.Kind.NUMERIC || numbers.isEmpty()) {
-      return answered;
-    }
-    BigDecimal median =
-        numbers
-            .get((numbers.size() - 1) / 2)
-            .add(numbers.get(numbers.size() / 2))
-            .divide(BigDecimal.valueOf(2));
-    return answered
-        + " Lowest "
-        + numbers.get(0).toPlainString()
-        + ", median "
-        + median.stripTrailingZeros().toPlainString()
-        + ", highest "
-        + numbers.get(numbers.size() - 1).toPlainString()
-        + ".";
-  }
 }

@@ -37,7 +37,9 @@ public record AuditUrls(String base) {
     return base + "/answers?question=" + Urls.encode(question);
   }
 
-  public String concerns() {
+  public String report() { return base + "/report"; }
+
+public String concerns() {
     return base + "/concerns";
   }
 

@@ -1,5 +1,7 @@
 package org.candour.web.cases.steps;
 
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.application.assurance.audit.AuditService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -61,7 +63,8 @@ public class StepController extends AbstractController {
   /** The action that emails a notice, from the page on which the duty is otherwise recorded. */
   private static final String NOTICE = "notice";
 
-  @Inject ReportService reportService;
+  @Inject AuditService auditService;
+@Inject ReportService reportService;
   @Inject CaseService caseService;
   @Inject NoticeService noticeService;
   @Inject EmailAvailability email;
@@ -174,7 +177,8 @@ public class StepController extends AbstractController {
     if (type.audit().filter(audit -> audit.returns().equals(step)).isPresent()) {
       return Optional.of("/audit");
     }
-    if (type.step(step)
+    if (AuditReportTemplate.of(type).filter(report -> report.step().id().equals(step)).isPresent() && auditService.view(user(), reference).filter(audit -> audit.hasReport() && !audit.hasUploadedReport()).isPresent()) { return Optional.of("/audit/report"); }
+if (type.step(step)
         .filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN))
         .isPresent()) {
       return Optional.of("/audit/concerns");

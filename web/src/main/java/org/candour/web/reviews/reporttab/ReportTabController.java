@@ -1,5 +1,7 @@
 package org.candour.web.reviews.reporttab;
 
+import org.candour.application.assurance.audit.AuditService;
+import org.candour.application.assurance.audit.AuditView;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ReportTabController extends AbstractController {
-  @Inject DocumentService documentService;
+  @Inject AuditService auditService;
+@Inject DocumentService documentService;
   @Inject CommissionService commissionService;
   @Inject PublicationService publicationService;
 
@@ -44,6 +47,6 @@ public class ReportTabController extends AbstractController {
         ReportTabPage.of(
             documents,
             commissionService.view(user(), reference).orElseThrow(NotFoundException::new),
-            publicationService.viewWithoutSearch(user(), reference)));
+            publicationService.viewWithoutSearch(user(), reference), AuditView.auditIn(view).isPresent() && auditService.view(user(), reference).filter(AuditView::hasReport).isPresent()));
   }
 }

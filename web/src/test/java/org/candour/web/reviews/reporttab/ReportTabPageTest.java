@@ -25,7 +25,7 @@ class ReportTabPageTest {
         ReportTabPage.of(
             new DocumentsView(view, List.of(), Map.of()),
             new CommissionView(view, List.of(), Optional.empty()),
-            Optional.empty());
+            Optional.empty(), false);
 
     String html =
         TestPageRenderer.page("reporttab/report.vm", CaseHeader.subpage(view, "Report"), page);

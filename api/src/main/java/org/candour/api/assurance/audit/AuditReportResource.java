@@ -1,0 +1,89 @@
+package org.candour.api.assurance.audit;
+
+import jakarta.ws.rs.GET;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.TenantUser;
+import jakarta.ws.rs.Produces;
+import jakarta.inject.Inject;
+import org.candour.http.DownloadResponses;
+import org.candour.http.MaxBodySize;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.enterprise.context.RequestScoped;
+import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.api.common.filter.AbstractResource;
+import jakarta.ws.rs.Consumes;
+import org.candour.api.common.json.JsonRequest;
+import jakarta.ws.rs.PathParam;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.assurance.audit.AuditReport;
+import jakarta.ws.rs.POST;
+import org.candour.http.Heavy;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.OutcomeResponses;
+import jakarta.ws.rs.Path;
+
+/** REST endpoint for the report that is drafted from an audit. */
+@Path("partnerships/{partnership}/cases/{reference}/audit/report")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class AuditReportResource extends AbstractResource {
+  private static final OutcomeResponses<AuditReport> RESPONSES = new OutcomeResponses<>(AuditReportResponse::of, report -> report.view().caseView().tag());
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject AuditReportService auditReportService;
+  @Inject AttachmentService attachments;
+
+  @GET
+  public Response read() {
+    return RESPONSES.ok(open()).build();
+  }
+
+  @POST
+  @Path("sections/{section}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response save(@PathParam("section") String section, JsonRequest json) {
+    ReportCommand.SaveReportSection command = new ReportCommand.SaveReportSection(open().view().review().review(), section, json.optionalNarrative("text"), json.optionalSequenceNumber("revision").orElse(0L));
+    CommandOptions options = commandOptions().sharing(json);
+    json.validate();
+    return RESPONSES.toResponse(auditReportService.save(user(), reference, command, options));
+  }
+
+  @POST
+  @Path("submission")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Heavy
+  public Response send(JsonRequest json) {
+    TenantUser user = caller().user();
+    CommandOptions options = commandOptions().sharing(json);
+    json.validate();
+    return RESPONSES.toResponse(auditReportService.send(user, reference, attachments, options));
+  }
+
+  @GET
+  @Path("word")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response word() {
+    return DownloadResponses.word(paper());
+  }
+
+  @GET
+  @Path("pdf")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response pdf() {
+    return DownloadResponses.pdf(paper());
+  }
+
+  private AuditReport open() {
+    return auditReportService.view(user(), reference).orElseThrow(ProblemException::notFound);
+  }
+
+  private GeneratedPaper paper() {
+    return auditReportService.paper(user(), reference).orElseThrow(ProblemException::notFound);
+  }
+}

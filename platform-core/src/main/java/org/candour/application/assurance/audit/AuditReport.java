@@ -1,0 +1,117 @@
+package org.candour.application.assurance.audit;
+
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.time.LondonTime;
+import org.candour.application.common.sections.SectionGap;
+import java.util.HashMap;
+import org.candour.domain.journal.JournalEntry;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import org.candour.application.common.request.Caller;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Reason;
+import java.util.Optional;
+import org.candour.application.common.sections.SectionedDocument;
+import org.candour.document.pdf.Letterhead;
+import org.candour.engine.audit.AuditFields;
+import java.util.Map;
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.rule.Sentence;
+import java.util.List;
+import org.candour.document.pdf.ReportStyle;
+import java.util.stream.Stream;
+/**
+ * An audit's report. It follows the record until it is sent, and again if it is sent back.
+ *
+ * @param step the step that sending it completes
+ * @param owner whether the reader owns that step
+ */
+public record AuditReport(AuditView view, AuditReportTemplate template, StepStatus step, String title, List<Section> sections, boolean owner) {
+  /**
+   * One section.
+   *
+   * @param text the saved text, or else the draft
+   * @param listed what the record adds below the text
+   * @param edit the entry that last saved it
+   */
+  public record Section(AuditReportTemplate.Section template, String text, List<Passage> listed, Optional<JournalEntry> edit, List<SectionGap> gaps) {
+    public String id() {
+      return template.id();
+    }
+
+    public long revision() {
+      return edit.map(JournalEntry::sequence).orElse(0L);
+    }
+
+    public SectionedDocument.Section printed() {
+      SectionedDocument.Section empty = SectionedDocument.Section.headed(id(), template.name());
+      return id().equals(AuditReportTemplate.SUMMARY) ? empty.with(listed).withText(text) : empty.withText(text).with(listed);
+    }
+  }
+
+  public Optional<Section> section(String id) {
+    return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  /** Returns the sections that have something to show. */
+  public List<SectionedDocument.Section> printed() {
+    return sections.stream().map(Section::printed).filter(section -> !section.passages().isEmpty()).toList();
+  }
+
+  public boolean isSent() {
+    return step.isDone();
+  }
+
+  public boolean canEdit() {
+    return !isSent() && !view.caseView().caller().closed() && (owner || view.lead());
+  }
+
+  public boolean canSend() {
+    return canEdit() && (owner || view.caseView().caller().inBusinessUnit());
+  }
+
+  /** Returns why the reader cannot send it now; nothing if they can. */
+  List<Reason> obstacles() {
+    if (isSent()) {
+      return List.of(Reason.integrity("review", "This report has already been sent."));
+    }
+    if (!canSend()) {
+      return List.of(view.caseView().caller().closed() ? Caller.CLOSED : Reason.authority("Only " + step.step().owner().displayText() + " or the business unit can send this report."));
+    }
+    List<Reason> reasons = new ArrayList<>(step.waitsFor());
+    for (Section section : sections) {
+      section.gaps().stream().filter(SectionGap::blocking).forEach(gap -> reasons.add(Reason.input(section.id(), Sentence.withFullStop(gap.text()))));
+    }
+    return reasons;
+  }
+
+  /** Returns what its sections say in answer to the step's own questions. */
+  Map<String, Value> answers() {
+    Map<String, Value> answers = new HashMap<>();
+    for (Section section : sections) {
+      section.template().question().ifPresent(question -> AuditFields.put(answers, question.field().id(), section.text()));
+    }
+    return answers;
+  }
+
+  GeneratedPaper toPaper(Letterhead letterhead, boolean draft) {
+    List<Passage> passages = new ArrayList<>();
+    for (SectionedDocument.Section section : printed()) {
+      boolean summary = section.id().equals(AuditReportTemplate.SUMMARY);
+      passages.add(new Passage.Chapter(section.heading(), !summary));
+      passages.addAll(section.passages());
+      if (summary) {
+        passages.add(new Passage.Contents());
+      }
+    }
+    LocalDate day = step.met().filter(met -> isSent()).map(EventTime::day).orElse(LondonTime.dayOf(view.caseView().assessment().about()));
+    ReportStyle.Cover cover = new ReportStyle.Cover(view.review().type().name() + ": what we found, and what should change", List.of(),
+        Stream.concat(Stream.of(Sentence.day(day)), letterhead.contact().stream()).toList());
+    String marking = view.audit().rules().hasSubjects() ? SectionedDocument.SENSITIVE : "OFFICIAL";
+    return SectionedDocument.paper(title, passages, marking, template.name(), draft, letterhead)
+        .styled(new ReportStyle(template.name(), letterhead.organisation() + ": " + Sentence.uncapitalise(template.name()), Optional.of(cover)));
+  }
+}

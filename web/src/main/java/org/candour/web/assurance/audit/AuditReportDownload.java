@@ -1,0 +1,21 @@
+package org.candour.web.assurance.audit;
+
+import org.candour.document.pdf.GeneratedPaper;
+import jakarta.enterprise.context.RequestScoped;
+import org.candour.application.assurance.audit.AuditReportService;
+import java.util.Optional;
+import org.candour.web.common.sections.SectionedDownload;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Path;
+
+/** Downloads an audit's report. */
+@Path("p/{partnership}/cases/{reference}/audit/report/download")
+@RequestScoped
+public class AuditReportDownload extends SectionedDownload {
+  @Inject AuditReportService auditReportService;
+
+  @Override
+  protected Optional<GeneratedPaper> paper() {
+    return auditReportService.paper(user(), reference);
+  }
+}
