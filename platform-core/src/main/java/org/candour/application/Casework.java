@@ -1,11 +1,11 @@
 package org.candour.application;
 
-import org.candour.application.assurance.audit.AuditReportService;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharingService;
@@ -293,8 +293,10 @@ public class Casework {
     return new AuditService(runner, queries);
   }
 
-@Produces
-public AuditReportService auditReports() { return new AuditReportService(runner, queries, cases()); }
+  @Produces
+  public AuditReportService auditReports() {
+    return new AuditReportService(runner, queries, cases());
+  }
 
   @Produces
   public ReportService reports() {

@@ -1,14 +1,12 @@
 package org.candour.document.pdf;
 
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.document.ControlCharacters;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;

@@ -51,8 +51,8 @@ public final class PlainPassages {
     return text.isEmpty() ? Stream.empty() : Stream.of(new Passage.Words(text));
   }
 
-/** Returns every text in a passage, in reading order. */
-public  static Stream<String> texts(Passage passage) {
+  /** Returns every text in a passage, in reading order. */
+  public static Stream<String> texts(Passage passage) {
     return of(passage).flatMap(PlainPassages::plainTexts);
   }
 
@@ -75,6 +75,4 @@ public  static Stream<String> texts(Passage passage) {
         ? Stream.of(heading.text())
         : Stream.of(((Passage.Words) passage).text());
   }
-
-
 }

@@ -1,10 +1,11 @@
 package org.candour.domain.pathway;
 
 import java.util.ArrayList;
-import org.candour.domain.form.PathwayQuestion;
+import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.FieldKind;
-import java.util.List;
+import org.candour.domain.form.PathwayQuestion;
+
 /** The headings of the report that is drafted from an audit, and the document that it becomes. */
 public record AuditReportTemplate(ReviewDocument document) {
   public static final String SUMMARY = "summary";
@@ -25,13 +26,17 @@ public record AuditReportTemplate(ReviewDocument document) {
     }
 
     private static Section answering(PathwayQuestion question) {
-      return new Section("answer-" + question.field().id(), question.field().label(), "", Optional.of(question));
+      return new Section(
+          "answer-" + question.field().id(), question.field().label(), "", Optional.of(question));
     }
   }
 
   /** Empty unless the type is an audit whose report is drafted. */
   public static Optional<AuditReportTemplate> of(ReviewType type) {
-    return type.audit().flatMap(AuditRules::report).flatMap(id -> ReviewDocument.find(type, id)).map(AuditReportTemplate::new);
+    return type.audit()
+        .flatMap(AuditRules::report)
+        .flatMap(id -> ReviewDocument.find(type, id))
+        .map(AuditReportTemplate::new);
   }
 
   public String name() {
@@ -45,12 +50,25 @@ public record AuditReportTemplate(ReviewDocument document) {
 
   public List<Section> sections() {
     List<Section> sections = new ArrayList<>();
-    sections.add(new Section(SUMMARY, "The audit in brief", "Say what a reader most needs to know. The findings are listed later, so you need not repeat them.", Optional.empty()));
-    sections.add(new Section(METHOD, "Scope and method", "This starts from the scope that was given when the audit was opened.", Optional.empty()));
+    sections.add(
+        new Section(
+            SUMMARY,
+            "The audit in brief",
+            "Say what a reader most needs to know. The findings are listed later, so you need not repeat them.",
+            Optional.empty()));
+    sections.add(
+        new Section(
+            METHOD,
+            "Scope and method",
+            "This starts from the scope that was given when the audit was opened.",
+            Optional.empty()));
     sections.add(new Section(RESULTS, "Results"));
     sections.add(new Section(FINDINGS, "Findings"));
     sections.add(new Section(GOOD_PRACTICE, "Good practice"));
-    step().questions().stream().filter(AuditReportTemplate::isWritten).map(Section::answering).forEach(sections::add);
+    step().questions().stream()
+        .filter(AuditReportTemplate::isWritten)
+        .map(Section::answering)
+        .forEach(sections::add);
     sections.add(new Section(PLAN, "Recommendations and actions"));
     return sections;
   }
@@ -61,8 +79,12 @@ public record AuditReportTemplate(ReviewDocument document) {
 
   /** Whether the report gives the step everything that it requires. */
   public boolean completesStep() {
-    return step() instanceof Step.Obligation duty && !(duty.owner() instanceof Owner.ByAgency) && duty.answers().isEmpty()
-        && duty.questions().stream().filter(question -> question.isAsked() && question.rule().isPresent()).allMatch(question -> question.isDocument() || isWritten(question));
+    return step() instanceof Step.Obligation duty
+        && !(duty.owner() instanceof Owner.ByAgency)
+        && duty.answers().isEmpty()
+        && duty.questions().stream()
+            .filter(question -> question.isAsked() && question.rule().isPresent())
+            .allMatch(question -> question.isDocument() || isWritten(question));
   }
 
   private static boolean isWritten(PathwayQuestion question) {

@@ -13,7 +13,12 @@ import org.candour.domain.rule.Rule;
  * @param report the id of the document that is drafted from its results and findings
  */
 public record AuditRules(
-    Rule rule, Scope scope, String returns, List<String> grades, List<Standard> questions, Optional<String> report) {
+    Rule rule,
+    Scope scope,
+    String returns,
+    List<String> grades,
+    List<Standard> questions,
+    Optional<String> report) {
   public AuditRules {
     grades = List.copyOf(grades);
     questions = List.copyOf(questions);

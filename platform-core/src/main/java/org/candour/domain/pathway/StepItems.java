@@ -45,7 +45,8 @@ public record StepItems(
     ACTION,
     URGENT_CONCERN,
     COMPLETED_ACTION,
-    UNCHANGED_RESULT, GOOD_PRACTICE;
+    UNCHANGED_RESULT,
+    GOOD_PRACTICE;
 
     public boolean isPeople() {
       return this == FAMILY_MEMBER || this == PRACTITIONER;

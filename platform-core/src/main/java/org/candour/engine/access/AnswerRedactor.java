@@ -1,6 +1,5 @@
 package org.candour.engine.access;
 
-import org.candour.domain.pathway.AuditReportTemplate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
@@ -290,7 +290,9 @@ final class AnswerRedactor {
     if (event instanceof ReportEvent report) {
       return assessment
           .review(report.review())
-          .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers) || hidesAuditReport(review))
+          .filter(
+              review ->
+                  ReportAccess.quotesRestrictedPaper(review, papers) || hidesAuditReport(review))
           .isPresent();
     }
     if (event instanceof FileAttached file) {
@@ -306,11 +308,13 @@ final class AnswerRedactor {
   }
 
   /** An audit's report can be written before its step begins, when its paper is not yet listed. */
-private boolean hidesAuditReport(ReviewStatus review) {
-return AuditReportTemplate.of(review.type()).filter(report -> hidden.contains(new ReviewStepKey(review.review(), report.step().id()))).isPresent();
-}
+  private boolean hidesAuditReport(ReviewStatus review) {
+    return AuditReportTemplate.of(review.type())
+        .filter(report -> hidden.contains(new ReviewStepKey(review.review(), report.step().id())))
+        .isPresent();
+  }
 
-/** People can always see their own answers and those of their agency. */
+  /** People can always see their own answers and those of their agency. */
   private boolean isOwn(JournalEntry entry) {
     return entry.metadata().by().person().equals(person)
         || agencyOf(entry.event()).map(agencies::contains).orElse(false);

@@ -88,9 +88,11 @@ final class AuditReader {
   }
 
   /** Whether their own forms are outstanding, so that they may not read what quotes others. */
-boolean owes() { return owes; }
+  boolean owes() {
+    return owes;
+  }
 
-/** A full reader needs to know that a subject exists to follow the answers, but not who it is. */
+  /** A full reader needs to know that a subject exists to follow the answers, but not who it is. */
   boolean knowsOf(AuditEvent event) {
     return event instanceof AuditEvent.AuditSubjectRecorded && reader.reads(event.review());
   }

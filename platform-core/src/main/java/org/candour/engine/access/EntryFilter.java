@@ -125,7 +125,11 @@ final class EntryFilter {
       return Disclosure.REDACTED;
     }
     return switch (EventTraits.of(event).audience()) {
-      case REVIEW -> Disclosure.wholeIf(reads && !(event instanceof ReportEvent.ReportSectionSaved && auditReader(journal).owes()));
+      case REVIEW ->
+          Disclosure.wholeIf(
+              reads
+                  && !(event instanceof ReportEvent.ReportSectionSaved
+                      && auditReader(journal).owes()));
       case REFERRAL ->
           Disclosure.wholeIf(
               reads || referralOf(journal, index).filter(this::seesReferral).isPresent());
@@ -157,10 +161,11 @@ final class EntryFilter {
     if (auditReader == null) {
       auditReader = new AuditReader(reader, assessment, journal);
     }
-    return auditReader; }
+    return auditReader;
+  }
 
-private Disclosure audit(List<JournalEntry> journal, JournalEntry entry) {
-if (auditReader(journal).readsWhole(entry)) {
+  private Disclosure audit(List<JournalEntry> journal, JournalEntry entry) {
+    if (auditReader(journal).readsWhole(entry)) {
       return Disclosure.WHOLE;
     }
     return auditReader(journal).knowsOf((AuditEvent) entry.event())

@@ -1,8 +1,8 @@
 package org.candour.engine.access;
 
+import java.util.List;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.ReviewType;
-import java.util.List;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.ReviewStatus;
 
@@ -29,10 +29,17 @@ public final class ReportAccess {
   }
 
   static boolean quotesRestrictedPaper(ReviewStatus review, List<PaperStatus> papers) {
-return papers.stream().filter(paper -> paper.review().equals(review.review())).filter(paper -> !paper.against().isEmpty()).flatMap(paper -> paper.paper().drawnFrom().stream()).anyMatch(step -> drawsOn(review.type(), step));
-}
+    return papers.stream()
+        .filter(paper -> paper.review().equals(review.review()))
+        .filter(paper -> !paper.against().isEmpty())
+        .flatMap(paper -> paper.paper().drawnFrom().stream())
+        .anyMatch(step -> drawsOn(review.type(), step));
+  }
 
-private static boolean drawsOn(ReviewType type, String step) {
-return type.report().filter(report -> report.drawsOn(type, step)).isPresent() || AuditReportTemplate.of(type).filter(report -> report.step().id().equals(step)).isPresent();
-}
+  private static boolean drawsOn(ReviewType type, String step) {
+    return type.report().filter(report -> report.drawsOn(type, step)).isPresent()
+        || AuditReportTemplate.of(type)
+            .filter(report -> report.step().id().equals(step))
+            .isPresent();
+  }
 }

@@ -1,19 +1,19 @@
 package org.candour.engine.assessment;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import org.candour.domain.journal.LearningEvent;
-import java.util.Set;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -83,8 +83,12 @@ final class StepItemsReader {
                   step,
                   UrgentConcern.in(index.journal()).stream()
                       .flatMap(concern -> concern.closedAt().stream()));
-      case GOOD_PRACTICE -> recorded.filter(done -> done.sequence().orElse(Long.MAX_VALUE) > lastGoodPractice().orElse(0L)).orElseGet(guarded);
-case ACTION -> acceptances(step, guarded.get());
+      case GOOD_PRACTICE ->
+          recorded
+              .filter(
+                  done -> done.sequence().orElse(Long.MAX_VALUE) > lastGoodPractice().orElse(0L))
+              .orElseGet(guarded);
+      case ACTION -> acceptances(step, guarded.get());
       case COMPLETED_ACTION ->
           actions().stream().anyMatch(ActionStatus::awaitsCheck)
               ? guarded.get()
@@ -137,26 +141,38 @@ case ACTION -> acceptances(step, guarded.get());
   }
 
   /** Whether a step is needed only if it has items or its own condition is true. */
-static boolean dependsOnItems(Step step) { return step.items().plan().forType().isPresent() || step.items().isFor(ForEach.GOOD_PRACTICE); }
+  static boolean dependsOnItems(Step step) {
+    return step.items().plan().forType().isPresent() || step.items().isFor(ForEach.GOOD_PRACTICE);
+  }
 
-boolean hasItems(Step step) { return step.items().isFor(ForEach.GOOD_PRACTICE) ? lastGoodPractice().isPresent() : !actionsOfItsType(step).isEmpty(); }
+  boolean hasItems(Step step) {
+    return step.items().isFor(ForEach.GOOD_PRACTICE)
+        ? lastGoodPractice().isPresent()
+        : !actionsOfItsType(step).isEmpty();
+  }
 
-/** Returns the entry that last added to the findings that stand as good practice. */
-private Optional<Long> lastGoodPractice() {
-Map<String, Long> marked = new HashMap<>();
-Set<String> standing = new HashSet<>();
-for (KnownEntry known : index.journal().active().toList()) {
-if (known.event() instanceof LearningEvent.FindingRecorded finding && (type.isOfCase() || finding.review().equals(review.id()))) { standing.add(finding.finding()); }
-else if (known.event() instanceof LearningEvent.FindingClassified filed) {
-if (filed.goodPractice()) { marked.putIfAbsent(filed.finding(), known.sequence()); } else { marked.remove(filed.finding()); }
-}
-}
-marked.keySet().retainAll(standing);
-return marked.values().stream().max(Comparator.naturalOrder());
-}
+  /** Returns the entry that last added to the findings that stand as good practice. */
+  private Optional<Long> lastGoodPractice() {
+    Map<String, Long> marked = new HashMap<>();
+    Set<String> standing = new HashSet<>();
+    for (KnownEntry known : index.journal().active().toList()) {
+      if (known.event() instanceof LearningEvent.FindingRecorded finding
+          && (type.isOfCase() || finding.review().equals(review.id()))) {
+        standing.add(finding.finding());
+      } else if (known.event() instanceof LearningEvent.FindingClassified filed) {
+        if (filed.goodPractice()) {
+          marked.putIfAbsent(filed.finding(), known.sequence());
+        } else {
+          marked.remove(filed.finding());
+        }
+      }
+    }
+    marked.keySet().retainAll(standing);
+    return marked.values().stream().max(Comparator.naturalOrder());
+  }
 
-/** Returns the actions of the type that a step reports on; none if it names no type. */
-private List<ActionStatus> actionsOfItsType(Step step) {
+  /** Returns the actions of the type that a step reports on; none if it names no type. */
+  private List<ActionStatus> actionsOfItsType(Step step) {
     if (step.items().plan().forType().isEmpty()) {
       return List.of();
     }

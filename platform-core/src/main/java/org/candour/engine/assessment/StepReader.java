@@ -433,9 +433,7 @@ public final class StepReader {
     }
     List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
     boolean hasItems = items.hasItems(step);
-    if (!hasItems
-        && StepItemsReader.dependsOnItems(step)
-        && step.guard().onlyWhen().isEmpty()) {
+    if (!hasItems && StepItemsReader.dependsOnItems(step) && step.guard().onlyWhen().isEmpty()) {
       return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
     if (!hasItems && step.guard().onlyWhen().isPresent()) {

@@ -51,7 +51,6 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigrationValidator;
 import org.candour.engine.files.AttachmentValidator;
-import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
@@ -133,7 +132,7 @@ public final class CaseEventValidator {
     } else if (event instanceof PublicationEvent publicationEvent) {
       new PublicationValidator(context, caseFile, readership, result).validate(publicationEvent);
     } else if (event instanceof ReportEvent reportEvent) {
-ReportValidator.validate(reportEvent, context, caseFile, readership, result);
+      ReportValidator.validate(reportEvent, context, caseFile, readership, result);
     } else if (event instanceof CommentEvent commentEvent) {
       new CommentValidator(context, caseFile, result).validate(commentEvent);
     } else if (event instanceof LearningEvent learningEvent) {

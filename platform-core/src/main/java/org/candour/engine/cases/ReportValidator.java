@@ -1,15 +1,15 @@
 package org.candour.engine.cases;
 
-import org.candour.engine.reports.PeriodReportStatus;
-import org.candour.domain.pathway.AuditReportTemplate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReviewAnswers;
@@ -20,15 +20,26 @@ record ReportValidator(
     CaseContext context, CaseFile caseFile, Readership readership, ValidationResult result) {
 
   /** Applies the rules of the kind of report that the event is about. */
-static void validate(ReportEvent event, CaseContext context, CaseFile caseFile, Readership readership, ValidationResult result) {
-Optional<PeriodReportStatus> period = PeriodReportStatus.of(context.assessment(), caseFile.journal());
-Optional<AuditReportTemplate> audit = context.assessment().matter().flatMap(matter -> AuditReportTemplate.of(matter.type()));
-if (period.isPresent()) { new PeriodReportValidator(period.get(), context, result).validate(event); }
-else if (audit.isPresent()) { new AuditReportValidator(audit.get(), context, result).validate(event); }
-else { new ReportValidator(context, caseFile, readership, result).validate(event); }
-}
+  static void validate(
+      ReportEvent event,
+      CaseContext context,
+      CaseFile caseFile,
+      Readership readership,
+      ValidationResult result) {
+    Optional<PeriodReportStatus> period =
+        PeriodReportStatus.of(context.assessment(), caseFile.journal());
+    Optional<AuditReportTemplate> audit =
+        context.assessment().matter().flatMap(matter -> AuditReportTemplate.of(matter.type()));
+    if (period.isPresent()) {
+      new PeriodReportValidator(period.get(), context, result).validate(event);
+    } else if (audit.isPresent()) {
+      new AuditReportValidator(audit.get(), context, result).validate(event);
+    } else {
+      new ReportValidator(context, caseFile, readership, result).validate(event);
+    }
+  }
 
-private void validate(ReportEvent event) {
+  private void validate(ReportEvent event) {
     Optional<ReviewStatus> review = context.review(event.review(), result);
     Optional<ReportTemplate> template = review.flatMap(found -> found.type().report());
     if (review.isEmpty() || template.isEmpty()) {

@@ -1,8 +1,8 @@
 package org.candour.engine.text;
 
-import org.candour.domain.pathway.AuditReportTemplate;
 import java.util.Optional;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
@@ -55,6 +55,11 @@ record ReportEntryFormatter(CaseNames names) {
                 type.flatMap(PeriodReportTemplate::of)
                     .flatMap(report -> report.section(id))
                     .map(PeriodReportTemplate.Section::name))
-        .or(() -> type.flatMap(AuditReportTemplate::of).flatMap(report -> report.section(id)).map(AuditReportTemplate.Section::name)).orElseGet(() -> Sentence.ofId(id));
+        .or(
+            () ->
+                type.flatMap(AuditReportTemplate::of)
+                    .flatMap(report -> report.section(id))
+                    .map(AuditReportTemplate.Section::name))
+        .orElseGet(() -> Sentence.ofId(id));
   }
 }

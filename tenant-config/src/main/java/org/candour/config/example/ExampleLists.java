@@ -1,13 +1,12 @@
 package org.candour.config.example;
 
-import org.candour.domain.journal.LearningEvent;
-import java.util.UUID;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -18,6 +17,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepItems.ForEach;
@@ -47,7 +47,8 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     ACCEPTED_ACTION,
     COMPLETED_ACTION,
     IMPROVED_RESULT,
-    UNCHANGED_RESULT, FINDING_OF_GOOD_PRACTICE;
+    UNCHANGED_RESULT,
+    FINDING_OF_GOOD_PRACTICE;
 
     String keyword() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -81,7 +82,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
       case SUBJECT -> new ExampleAudit(runner, action).addSubject();
       case URGENT_CONCERN -> new ExampleAudit(runner, action).raiseConcern();
       case FINDING_OF_GOOD_PRACTICE -> findGoodPractice();
-case RECOMMENDATION -> recommend();
+      case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
       case ACCEPTED_ACTION ->
           submit(
@@ -96,12 +97,22 @@ case RECOMMENDATION -> recommend();
   }
 
   private void findGoodPractice() {
-String finding = new UUID(0, count(LearningEvent.FindingRecorded.class)).toString();
-submit(new LearningEvent.FindingRecorded(runner.review(action), finding, Map.of(LearningEvent.FINDING, INVENTED)));
-submit(new LearningEvent.FindingClassified(runner.review(action), finding, List.of(run().caseFile().frameworks().themes(run().today()).all().get(0).id()), true, false, false, List.of()));
-}
+    String finding = new UUID(0, count(LearningEvent.FindingRecorded.class)).toString();
+    submit(
+        new LearningEvent.FindingRecorded(
+            runner.review(action), finding, Map.of(LearningEvent.FINDING, INVENTED)));
+    submit(
+        new LearningEvent.FindingClassified(
+            runner.review(action),
+            finding,
+            List.of(run().caseFile().frameworks().themes(run().today()).all().get(0).id()),
+            true,
+            false,
+            false,
+            List.of()));
+  }
 
-/** Gives a step the plan that it agrees, unless the example leaves out a question it replaces. */
+  /** Gives a step the plan that it agrees, unless the example leaves out a question it replaces. */
   void supplyPlan(Step step, String option, ExampleCommand.Answers answers) {
     if (!step.items().makesPlan()
         || !PlanRequirements.agrees(step, option)

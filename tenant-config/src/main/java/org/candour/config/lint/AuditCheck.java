@@ -1,6 +1,5 @@
 package org.candour.config.lint;
 
-import org.candour.domain.pathway.AuditReportTemplate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -45,10 +45,16 @@ final class AuditCheck implements SemanticChecks.Check {
                 "answered at: " + audit.returns(),
                 "anything but a duty of each involved agency that has no options, required questions or manager’s approval"));
       }
-      if (audit.report().isPresent() && AuditReportTemplate.of(type).filter(AuditReportTemplate::completesStep).isEmpty()) {
-found.add(conflict(path, "audit.report", "report: " + audit.report().get(), "anything but a document of one owner’s duty that has no options, and whose other required questions take text"));
-}
-if (Set.copyOf(audit.grades()).size() < Math.max(2, audit.grades().size())
+      if (audit.report().isPresent()
+          && AuditReportTemplate.of(type).filter(AuditReportTemplate::completesStep).isEmpty()) {
+        found.add(
+            conflict(
+                path,
+                "audit.report",
+                "report: " + audit.report().get(),
+                "anything but a document of one owner’s duty that has no options, and whose other required questions take text"));
+      }
+      if (Set.copyOf(audit.grades()).size() < Math.max(2, audit.grades().size())
           && audit.questions().stream()
               .anyMatch(standard -> standard.question().kind() == AuditQuestion.Kind.GRADED)) {
         found.add(

@@ -119,7 +119,8 @@ final class StepItemsCheck implements SemanticChecks.Check {
       return Optional.of("every");
     }
     // A list completes these steps without a form, so a compulsory question would never be asked.
-    boolean withoutForm = items.forEach().filter(list -> list != ForEach.GOOD_PRACTICE).isPresent()
+    boolean withoutForm =
+        items.forEach().filter(list -> list != ForEach.GOOD_PRACTICE).isPresent()
             || items.fills(Makes.FAMILY_CONTACT)
             || items.concernsLearning();
     return withoutForm

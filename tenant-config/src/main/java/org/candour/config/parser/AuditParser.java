@@ -28,7 +28,8 @@ record AuditParser(FrameworkParseContext context, Rule ofMatter) {
         SCOPES.of(section.required("of").flatMap(section::text), context.frameworkErrors()),
         section.text("answered at"),
         section.texts("grades").stream().map(YamlNode.Text::text).toList(),
-        List.copyOf(section.subsections("questions", this::question).values()), section.optionalText("report").map(YamlNode.Text::text));
+        List.copyOf(section.subsections("questions", this::question).values()),
+        section.optionalText("report").map(YamlNode.Text::text));
   }
 
   private AuditRules.Standard question(YamlSection section) {

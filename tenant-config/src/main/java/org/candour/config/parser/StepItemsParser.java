@@ -19,7 +19,8 @@ record StepItemsParser(FrameworkParseContext context) {
           .and("urgent concern", ForEach.URGENT_CONCERN)
           .and("action", ForEach.ACTION)
           .and("completed action", ForEach.COMPLETED_ACTION)
-          .and("unchanged result", ForEach.UNCHANGED_RESULT).and("finding of good practice", ForEach.GOOD_PRACTICE);
+          .and("unchanged result", ForEach.UNCHANGED_RESULT)
+          .and("finding of good practice", ForEach.GOOD_PRACTICE);
   private static final KeywordSet<Makes> MADE =
       new KeywordSet<>(Makes.ACTIONS)
           .and("recommendations", Makes.RECOMMENDATIONS)

@@ -1,7 +1,7 @@
 package org.candour.config.prose;
 
-import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -27,8 +27,19 @@ record AuditDescriber(ReviewType type, AuditRules audit) {
                 + FrameworkDisplayNames.quoted(
                     type.step(audit.returns()).map(Step::name).orElse(audit.returns()))
                 + ". The questions cannot be changed once the audit is sent.");
-    AuditReportTemplate.of(type).ifPresent(report -> clauses.forKey("report").addStatement(audit.rule(), TOPIC, FrameworkDisplayNames.quoted(report.name()) + " is drafted from the results, findings and actions. Sending it completes " + FrameworkDisplayNames.quoted(report.step().name()) + "."));
-if (!audit.grades().isEmpty()) {
+    AuditReportTemplate.of(type)
+        .ifPresent(
+            report ->
+                clauses
+                    .forKey("report")
+                    .addStatement(
+                        audit.rule(),
+                        TOPIC,
+                        FrameworkDisplayNames.quoted(report.name())
+                            + " is drafted from the results, findings and actions. Sending it completes "
+                            + FrameworkDisplayNames.quoted(report.step().name())
+                            + "."));
+    if (!audit.grades().isEmpty()) {
       clauses
           .forKey("grades")
           .addStatement(

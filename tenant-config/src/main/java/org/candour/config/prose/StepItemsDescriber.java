@@ -90,8 +90,9 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
       case PRACTITIONER -> "This is recorded for each practitioner, or the reason why not.";
       case URGENT_CONCERN ->
           "This is needed for each urgent concern that an agency raises, on the same day.";
-      case GOOD_PRACTICE -> "This is needed whenever a finding is marked as good practice, whatever its other conditions.";
-case PROMISE -> "This is needed for each promise to the family, by the date promised.";
+      case GOOD_PRACTICE ->
+          "This is needed whenever a finding is marked as good practice, whatever its other conditions.";
+      case PROMISE -> "This is needed for each promise to the family, by the date promised.";
       case ACTION ->
           "This is completed when the owner of every action has accepted it or reported on it.";
       case COMPLETED_ACTION ->

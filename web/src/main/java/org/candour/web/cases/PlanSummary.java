@@ -1,7 +1,5 @@
 package org.candour.web.cases;
 
-import org.candour.engine.learning.LearningJournal;
-import org.candour.engine.learning.ReviewFinding;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,6 +15,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
 import org.candour.engine.text.FrameworkNames;
 
 /**
@@ -44,10 +44,16 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
               url));
     }
     if (step.items().isFor(StepItems.ForEach.GOOD_PRACTICE)) {
-List<String> found = new LearningJournal(view.history()).findings().stream().filter(finding -> finding.filed().goodPractice() && finding.review().equals(review)).map(ReviewFinding::text).toList();
-return List.of(new PlanSummary("Good practice that was found", found, List.of(), url));
-}
-if (step.items().reportsOnActions()) {
+      List<String> found =
+          new LearningJournal(view.history())
+              .findings().stream()
+                  .filter(
+                      finding -> finding.filed().goodPractice() && finding.review().equals(review))
+                  .map(ReviewFinding::text)
+                  .toList();
+      return List.of(new PlanSummary("Good practice that was found", found, List.of(), url));
+    }
+    if (step.items().reportsOnActions()) {
       LocalDate today = LondonTime.dayOf(view.assessment().about());
       long completed =
           plan.actions().stream()

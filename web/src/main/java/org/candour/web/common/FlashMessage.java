@@ -133,7 +133,7 @@ public enum FlashMessage {
   REPORT_SUBMITTED("Report sent for sign-off. It is now one of the signer’s tasks."),
   REPORT_READY("The report is ready for you to read and sign off."),
   AUDIT_REPORT_SENT("Report sent for approval."),
-REPORT_SIGNED_OFF("Report signed off. It can now be downloaded and sent."),
+  REPORT_SIGNED_OFF("Report signed off. It can now be downloaded and sent."),
   REPORT_RETURNED("Report returned with your comments."),
   RELEASE_PREPARED(
       "The publication has been saved. Check the preview and the results of the search."),

@@ -1,36 +1,37 @@
 package org.candour.api.assurance.audit;
 
-import jakarta.ws.rs.GET;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.application.common.command.ReportCommand;
-import org.candour.application.common.command.TenantUser;
-import jakarta.ws.rs.Produces;
-import jakarta.inject.Inject;
-import org.candour.http.DownloadResponses;
-import org.candour.http.MaxBodySize;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.enterprise.context.RequestScoped;
-import org.candour.application.assurance.audit.AuditReportService;
-import org.candour.api.common.filter.AbstractResource;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
-import org.candour.api.common.json.JsonRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.cases.files.AttachmentService;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.audit.AuditReport;
-import jakarta.ws.rs.POST;
+import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.OutcomeResponses;
-import jakarta.ws.rs.Path;
+import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the report that is drafted from an audit. */
 @Path("partnerships/{partnership}/cases/{reference}/audit/report")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class AuditReportResource extends AbstractResource {
-  private static final OutcomeResponses<AuditReport> RESPONSES = new OutcomeResponses<>(AuditReportResponse::of, report -> report.view().caseView().tag());
+  private static final OutcomeResponses<AuditReport> RESPONSES =
+      new OutcomeResponses<>(AuditReportResponse::of, report -> report.view().caseView().tag());
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
   @Inject AuditReportService auditReportService;
@@ -46,7 +47,12 @@ public class AuditReportResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response save(@PathParam("section") String section, JsonRequest json) {
-    ReportCommand.SaveReportSection command = new ReportCommand.SaveReportSection(open().view().review().review(), section, json.optionalNarrative("text"), json.optionalSequenceNumber("revision").orElse(0L));
+    ReportCommand.SaveReportSection command =
+        new ReportCommand.SaveReportSection(
+            open().view().review().review(),
+            section,
+            json.optionalNarrative("text"),
+            json.optionalSequenceNumber("revision").orElse(0L));
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return RESPONSES.toResponse(auditReportService.save(user(), reference, command, options));

@@ -1,22 +1,45 @@
 package org.candour.api.assurance.audit;
 
-import org.candour.document.pdf.PlainPassages;
-import org.candour.application.common.sections.SectionGap;
-import org.candour.application.assurance.audit.AuditReport;
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.document.pdf.Passage;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.application.assurance.audit.AuditReport;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PlainPassages;
+
 /** An audit's report. */
-public record AuditReportResponse(String title, String step, String document, boolean sent, boolean canEdit, boolean canSend, List<Section> sections) implements JsonResponse {
+public record AuditReportResponse(
+    String title,
+    String step,
+    String document,
+    boolean sent,
+    boolean canEdit,
+    boolean canSend,
+    List<Section> sections)
+    implements JsonResponse {
   /** A section: its own text, and the paragraphs and tables that the record adds. */
-  public record Section(String id, String heading, String text, long revision, List<String> paragraphs, List<Table> tables, List<String> gaps) {}
+  public record Section(
+      String id,
+      String heading,
+      String text,
+      long revision,
+      List<String> paragraphs,
+      List<Table> tables,
+      List<String> gaps) {}
 
   /** A table, or the numbers of a chart. */
   public record Table(String name, List<String> columns, List<List<String>> rows) {}
 
   static AuditReportResponse of(AuditReport report) {
-    return new AuditReportResponse(report.title(), report.template().step().id(), report.template().document().id(), report.isSent(), report.canEdit(), report.canSend(), report.sections().stream().map(AuditReportResponse::section).toList());
+    return new AuditReportResponse(
+        report.title(),
+        report.template().step().id(),
+        report.template().document().id(),
+        report.isSent(),
+        report.canEdit(),
+        report.canSend(),
+        report.sections().stream().map(AuditReportResponse::section).toList());
   }
 
   private static Section section(AuditReport.Section section) {
@@ -29,6 +52,13 @@ public record AuditReportResponse(String title, String step, String document, bo
         PlainPassages.texts(passage).forEach(paragraphs::add);
       }
     }
-    return new Section(section.id(), section.template().name(), section.text(), section.revision(), paragraphs, tables, section.gaps().stream().map(SectionGap::text).toList());
+    return new Section(
+        section.id(),
+        section.template().name(),
+        section.text(),
+        section.revision(),
+        paragraphs,
+        tables,
+        section.gaps().stream().map(SectionGap::text).toList());
   }
 }

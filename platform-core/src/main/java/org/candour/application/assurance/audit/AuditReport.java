@@ -1,35 +1,42 @@
 package org.candour.application.assurance.audit;
 
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.domain.time.LondonTime;
-import org.candour.application.common.sections.SectionGap;
-import java.util.HashMap;
-import org.candour.domain.journal.JournalEntry;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import org.candour.application.common.request.Caller;
-import org.candour.document.pdf.Passage;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.rule.Reason;
-import java.util.Optional;
-import org.candour.application.common.sections.SectionedDocument;
-import org.candour.document.pdf.Letterhead;
-import org.candour.engine.audit.AuditFields;
-import java.util.Map;
-import org.candour.domain.pathway.AuditReportTemplate;
-import org.candour.engine.assessment.StepStatus;
-import org.candour.domain.time.EventTime;
-import org.candour.domain.rule.Sentence;
+import java.util.HashMap;
 import java.util.List;
-import org.candour.document.pdf.ReportStyle;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.application.common.sections.SectionedDocument;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Letterhead;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.ReportStyle;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.audit.AuditFields;
+
 /**
  * An audit's report. It follows the record until it is sent, and again if it is sent back.
  *
  * @param step the step that sending it completes
  * @param owner whether the reader owns that step
  */
-public record AuditReport(AuditView view, AuditReportTemplate template, StepStatus step, String title, List<Section> sections, boolean owner) {
+public record AuditReport(
+    AuditView view,
+    AuditReportTemplate template,
+    StepStatus step,
+    String title,
+    List<Section> sections,
+    boolean owner) {
   /**
    * One section.
    *
@@ -37,7 +44,12 @@ public record AuditReport(AuditView view, AuditReportTemplate template, StepStat
    * @param listed what the record adds below the text
    * @param edit the entry that last saved it
    */
-  public record Section(AuditReportTemplate.Section template, String text, List<Passage> listed, Optional<JournalEntry> edit, List<SectionGap> gaps) {
+  public record Section(
+      AuditReportTemplate.Section template,
+      String text,
+      List<Passage> listed,
+      Optional<JournalEntry> edit,
+      List<SectionGap> gaps) {
     public String id() {
       return template.id();
     }
@@ -48,7 +60,9 @@ public record AuditReport(AuditView view, AuditReportTemplate template, StepStat
 
     public SectionedDocument.Section printed() {
       SectionedDocument.Section empty = SectionedDocument.Section.headed(id(), template.name());
-      return id().equals(AuditReportTemplate.SUMMARY) ? empty.with(listed).withText(text) : empty.withText(text).with(listed);
+      return id().equals(AuditReportTemplate.SUMMARY)
+          ? empty.with(listed).withText(text)
+          : empty.withText(text).with(listed);
     }
   }
 
@@ -58,7 +72,10 @@ public record AuditReport(AuditView view, AuditReportTemplate template, StepStat
 
   /** Returns the sections that have something to show. */
   public List<SectionedDocument.Section> printed() {
-    return sections.stream().map(Section::printed).filter(section -> !section.passages().isEmpty()).toList();
+    return sections.stream()
+        .map(Section::printed)
+        .filter(section -> !section.passages().isEmpty())
+        .toList();
   }
 
   public boolean isSent() {
@@ -79,11 +96,20 @@ public record AuditReport(AuditView view, AuditReportTemplate template, StepStat
       return List.of(Reason.integrity("review", "This report has already been sent."));
     }
     if (!canSend()) {
-      return List.of(view.caseView().caller().closed() ? Caller.CLOSED : Reason.authority("Only " + step.step().owner().displayText() + " or the business unit can send this report."));
+      return List.of(
+          view.caseView().caller().closed()
+              ? Caller.CLOSED
+              : Reason.authority(
+                  "Only "
+                      + step.step().owner().displayText()
+                      + " or the business unit can send this report."));
     }
     List<Reason> reasons = new ArrayList<>(step.waitsFor());
     for (Section section : sections) {
-      section.gaps().stream().filter(SectionGap::blocking).forEach(gap -> reasons.add(Reason.input(section.id(), Sentence.withFullStop(gap.text()))));
+      section.gaps().stream()
+          .filter(SectionGap::blocking)
+          .forEach(
+              gap -> reasons.add(Reason.input(section.id(), Sentence.withFullStop(gap.text()))));
     }
     return reasons;
   }
@@ -92,7 +118,10 @@ public record AuditReport(AuditView view, AuditReportTemplate template, StepStat
   Map<String, Value> answers() {
     Map<String, Value> answers = new HashMap<>();
     for (Section section : sections) {
-      section.template().question().ifPresent(question -> AuditFields.put(answers, question.field().id(), section.text()));
+      section
+          .template()
+          .question()
+          .ifPresent(question -> AuditFields.put(answers, question.field().id(), section.text()));
     }
     return answers;
   }
@@ -107,11 +136,22 @@ public record AuditReport(AuditView view, AuditReportTemplate template, StepStat
         passages.add(new Passage.Contents());
       }
     }
-    LocalDate day = step.met().filter(met -> isSent()).map(EventTime::day).orElse(LondonTime.dayOf(view.caseView().assessment().about()));
-    ReportStyle.Cover cover = new ReportStyle.Cover(view.review().type().name() + ": what we found, and what should change", List.of(),
-        Stream.concat(Stream.of(Sentence.day(day)), letterhead.contact().stream()).toList());
+    LocalDate day =
+        step.met()
+            .filter(met -> isSent())
+            .map(EventTime::day)
+            .orElse(LondonTime.dayOf(view.caseView().assessment().about()));
+    ReportStyle.Cover cover =
+        new ReportStyle.Cover(
+            view.review().type().name() + ": what we found, and what should change",
+            List.of(),
+            Stream.concat(Stream.of(Sentence.day(day)), letterhead.contact().stream()).toList());
     String marking = view.audit().rules().hasSubjects() ? SectionedDocument.SENSITIVE : "OFFICIAL";
     return SectionedDocument.paper(title, passages, marking, template.name(), draft, letterhead)
-        .styled(new ReportStyle(template.name(), letterhead.organisation() + ": " + Sentence.uncapitalise(template.name()), Optional.of(cover)));
+        .styled(
+            new ReportStyle(
+                template.name(),
+                letterhead.organisation() + ": " + Sentence.uncapitalise(template.name()),
+                Optional.of(cover)));
   }
 }

@@ -1,35 +1,35 @@
 package org.candour.application.assurance.audit;
 
-import org.candour.engine.learning.LearningJournal;
-import org.candour.engine.text.FrameworkNames;
-import org.candour.application.common.sections.SectionGap;
-import org.candour.engine.validation.Authority;
-import org.candour.document.pdf.Passage;
-import org.candour.application.cases.matters.MatterView;
-import org.candour.engine.learning.ReviewFinding;
-import org.candour.domain.criteria.Value;
-import java.util.Optional;
-import org.candour.engine.assessment.ActionStatus;
-import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.form.FieldKind;
-import java.util.stream.Collectors;
-import org.candour.domain.rule.Sentence;
-import org.candour.engine.validation.KnownEntry;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.application.cases.CaseView;
 import java.util.ArrayList;
-import org.candour.engine.assessment.MatterAnswers;
-import org.candour.domain.form.PathwayQuestion;
-import org.candour.application.common.request.RequestContext;
-import org.candour.engine.audit.AuditFields;
-import org.candour.domain.pathway.AuditReportTemplate;
-import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.validation.Journal;
-import org.candour.application.common.sections.ReportText;
-import org.candour.engine.assessment.PlanRequirements;
-import org.candour.engine.assessment.ActionPlan;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.matters.MatterView;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.audit.AuditFields;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /** Drafts an audit's report from its grid, its findings and its action plan. */
 final class AuditReportDrafter {
@@ -46,7 +46,9 @@ final class AuditReportDrafter {
     this.journal = Journal.of(entries);
     this.results = new AuditResults(view, journal);
     this.plan = ActionPlan.of(journal.known());
-    this.findings = new LearningJournal(entries).findings().stream().filter(finding -> !finding.text().isEmpty()).toList();
+    this.findings =
+        new LearningJournal(entries)
+            .findings().stream().filter(finding -> !finding.text().isEmpty()).toList();
   }
 
   /** Empty unless the reader {@linkplain AuditView#hasReport may read one}. */
@@ -58,30 +60,76 @@ final class AuditReportDrafter {
     StepStatus step = view.review().step(template.step().id()).orElseThrow();
     CaseView matter = view.caseView();
     long last = step.sequence().filter(sequence -> step.isDone()).orElse(Long.MAX_VALUE);
-    List<JournalEntry> entries = matter.history().stream().filter(entry -> entry.sequence() <= last || restoresErasedText(entry, matter)).toList();
+    List<JournalEntry> entries =
+        matter.history().stream()
+            .filter(entry -> entry.sequence() <= last || restoresErasedText(entry, matter))
+            .toList();
     AuditReportDrafter drafter = new AuditReportDrafter(view, step, entries);
-    Authority authority = Authority.at(request.now(), request.data().history(), request.data().appointments());
-    boolean owner = step.step().owner().isHeldBy(request.person(), authority.day(), authority.seats(matter.framework(), matter.assessment().facts()));
-    return Optional.of(new AuditReport(view, template, step, MatterView.of(matter).orElseThrow().title(), template.sections().stream().map(drafter::section).toList(), owner));
+    Authority authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    boolean owner =
+        step.step()
+            .owner()
+            .isHeldBy(
+                request.person(),
+                authority.day(),
+                authority.seats(matter.framework(), matter.assessment().facts()));
+    return Optional.of(
+        new AuditReport(
+            view,
+            template,
+            step,
+            MatterView.of(matter).orElseThrow().title(),
+            template.sections().stream().map(drafter::section).toList(),
+            owner));
   }
 
   /** An erasure removes a whole text, and a correction puts back the part that may stay. */
   private static boolean restoresErasedText(JournalEntry entry, CaseView matter) {
     return entry.event() instanceof CorrectionEvent.Corrected correction
-        && Journal.of(matter.history()).find(correction.place()).map(known -> known.entry().event().answers().get(correction.field())).filter(value -> value.open() instanceof Value.Erased).isPresent();
+        && Journal.of(matter.history())
+            .find(correction.place())
+            .map(known -> known.entry().event().answers().get(correction.field()))
+            .filter(value -> value.open() instanceof Value.Erased)
+            .isPresent();
   }
 
   private AuditReport.Section section(AuditReportTemplate.Section template) {
-    Optional<KnownEntry> edit = journal.active().filter(known -> known.event() instanceof ReportSectionSaved saved && saved.section().equals(template.id())).reduce((earlier, later) -> later);
-    String text = edit.map(known -> known.event().answers()).filter(answers -> answers.containsKey(ReportSectionSaved.TEXT)).map(answers -> AuditFields.text(answers, ReportSectionSaved.TEXT))
-        .orElseGet(() -> template.id().equals(AuditReportTemplate.METHOD) ? scope() : "");
-    return new AuditReport.Section(template, text, listed(template.id()), edit.map(KnownEntry::entry), step.isDone() ? List.of() : gaps(template, text));
+    Optional<KnownEntry> edit =
+        journal
+            .active()
+            .filter(
+                known ->
+                    known.event() instanceof ReportSectionSaved saved
+                        && saved.section().equals(template.id()))
+            .reduce((earlier, later) -> later);
+    String text =
+        edit.map(known -> known.event().answers())
+            .filter(answers -> answers.containsKey(ReportSectionSaved.TEXT))
+            .map(answers -> AuditFields.text(answers, ReportSectionSaved.TEXT))
+            .orElseGet(() -> template.id().equals(AuditReportTemplate.METHOD) ? scope() : "");
+    return new AuditReport.Section(
+        template,
+        text,
+        listed(template.id()),
+        edit.map(KnownEntry::entry),
+        step.isDone() ? List.of() : gaps(template, text));
   }
 
   private String scope() {
     MatterAnswers given = new MatterAnswers(journal, view.caseView().assessment().knownAt());
-    return view.review().type().referral().questions().stream().map(PathwayQuestion::field).filter(field -> field.kind() == FieldKind.NARRATIVE)
-        .flatMap(field -> given.latest(field.id()).filter(value -> value.open() instanceof Value.Text).map(value -> ReportText.subheading(field.label()) + "\n" + field.displayText(value)).stream())
+    return view.review().type().referral().questions().stream()
+        .map(PathwayQuestion::field)
+        .filter(field -> field.kind() == FieldKind.NARRATIVE)
+        .flatMap(
+            field ->
+                given
+                    .latest(field.id())
+                    .filter(value -> value.open() instanceof Value.Text)
+                    .map(
+                        value ->
+                            ReportText.subheading(field.label()) + "\n" + field.displayText(value))
+                    .stream())
         .collect(Collectors.joining("\n\n"));
   }
 
@@ -98,8 +146,16 @@ final class AuditReportDrafter {
   }
 
   private List<Passage> summary() {
-    return List.of(new Passage.Lead(results.purpose()), new Passage.KeyFigures(List.of(results.returned(),
-        figure(findings(false).size(), "area to improve", "areas to improve"), figure(findings(true).size(), "example of good practice", "examples of good practice"))));
+    return List.of(
+        new Passage.Lead(results.purpose()),
+        new Passage.KeyFigures(
+            List.of(
+                results.returned(),
+                figure(findings(false).size(), "area to improve", "areas to improve"),
+                figure(
+                    findings(true).size(),
+                    "example of good practice",
+                    "examples of good practice"))));
   }
 
   private static Passage.KeyFigures.Figure figure(int count, String one, String several) {
@@ -110,7 +166,11 @@ final class AuditReportDrafter {
     List<Passage> panels = new ArrayList<>();
     for (ReviewFinding finding : findings) {
       if (finding.filed().goodPractice() == good) {
-        panels.add(new Passage.Panel((good ? "Example " : "Finding ") + (panels.size() + 1), finding.filed().repeated() ? "Also found before" : "", List.of(new Passage.Words(finding.text()))));
+        panels.add(
+            new Passage.Panel(
+                (good ? "Example " : "Finding ") + (panels.size() + 1),
+                finding.filed().repeated() ? "Also found before" : "",
+                List.of(new Passage.Words(finding.text()))));
       }
     }
     return panels;
@@ -119,28 +179,65 @@ final class AuditReportDrafter {
   private List<Passage> plan() {
     List<Passage> passages = new ArrayList<>();
     for (ActionPlan.Recommendation recommendation : plan.recommendations()) {
-      passages.add(new Passage.Heading(Sentence.capitalise(Sentence.ofId(recommendation.recommendation()))));
+      passages.add(
+          new Passage.Heading(Sentence.capitalise(Sentence.ofId(recommendation.recommendation()))));
       passages.add(new Passage.Words(recommendation.text().displayText()));
       recommendation.how().ifPresent(how -> passages.add(new Passage.Words(how.displayText())));
-      recommendation.reason().filter(reason -> recommendation.needsNoAction()).ifPresent(reason -> passages.add(new Passage.RunIn("No action is proposed.", " " + reason.displayText())));
+      recommendation
+          .reason()
+          .filter(reason -> recommendation.needsNoAction())
+          .ifPresent(
+              reason ->
+                  passages.add(
+                      new Passage.RunIn("No action is proposed.", " " + reason.displayText())));
       actions(Optional.of(recommendation.recommendation())).ifPresent(passages::add);
     }
-    actions(Optional.empty()).ifPresent(table -> passages.addAll(List.of(new Passage.Heading(plan.recommendations().isEmpty() ? "Actions" : "Other actions"), table)));
+    actions(Optional.empty())
+        .ifPresent(
+            table ->
+                passages.addAll(
+                    List.of(
+                        new Passage.Heading(
+                            plan.recommendations().isEmpty() ? "Actions" : "Other actions"),
+                        table)));
     return passages;
   }
 
   private Optional<Passage> actions(Optional<String> recommendation) {
-    List<List<String>> rows = plan.actionsFor(recommendation).stream().filter(action -> action.state() != ActionStatus.State.GIVEN_UP)
-        .map(action -> List.of(action.description().displayText(), action.impact().measure().map(Value::displayText).orElse(""), FrameworkNames.agency(view.caseView().caller().framework(), action.agency()), Sentence.day(action.by()))).toList();
-    return rows.isEmpty() ? Optional.empty() : Optional.of(new Passage.Table("Actions", List.of("Action", "Measure of success", "Owner", "Due"), rows));
+    List<List<String>> rows =
+        plan.actionsFor(recommendation).stream()
+            .filter(action -> action.state() != ActionStatus.State.GIVEN_UP)
+            .map(
+                action ->
+                    List.of(
+                        action.description().displayText(),
+                        action.impact().measure().map(Value::displayText).orElse(""),
+                        FrameworkNames.agency(
+                            view.caseView().caller().framework(), action.agency()),
+                        Sentence.day(action.by())))
+            .toList();
+    return rows.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Passage.Table(
+                "Actions", List.of("Action", "Measure of success", "Owner", "Due"), rows));
   }
 
   private List<SectionGap> gaps(AuditReportTemplate.Section section, String text) {
     return switch (section.id()) {
       case AuditReportTemplate.RESULTS -> results.gaps();
-      case AuditReportTemplate.FINDINGS -> blockingIf(findings.isEmpty(), "Add at least one finding");
-      case AuditReportTemplate.PLAN -> step.step().items().makesPlan() ? PlanRequirements.of(step.step(), "", plan).stream().map(reason -> new SectionGap(reason.message(), true)).toList() : List.of();
-      default -> blockingIf(text.isEmpty() && section.question().flatMap(PathwayQuestion::rule).isPresent(), "Answer this section’s question");
+      case AuditReportTemplate.FINDINGS ->
+          blockingIf(findings.isEmpty(), "Add at least one finding");
+      case AuditReportTemplate.PLAN ->
+          step.step().items().makesPlan()
+              ? PlanRequirements.of(step.step(), "", plan).stream()
+                  .map(reason -> new SectionGap(reason.message(), true))
+                  .toList()
+              : List.of();
+      default ->
+          blockingIf(
+              text.isEmpty() && section.question().flatMap(PathwayQuestion::rule).isPresent(),
+              "Answer this section’s question");
     };
   }
 

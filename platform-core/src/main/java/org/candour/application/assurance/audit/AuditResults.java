@@ -1,47 +1,69 @@
 package org.candour.application.assurance.audit;
 
-import org.candour.domain.pathway.AuditQuestion;
-import org.candour.engine.audit.AuditAnswer;
-import org.candour.application.common.sections.SectionGap;
 import java.util.ArrayList;
-import org.candour.engine.audit.Audit;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import org.candour.document.pdf.Passage;
-import java.util.Set;
-import org.candour.domain.journal.ReturnEvent;
-import org.candour.domain.rule.Sentence;
-import org.candour.engine.audit.AuditSubject;
-import org.candour.domain.rule.Plural;
-import org.candour.engine.validation.Journal;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.sections.SectionGap;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.audit.Audit;
+import org.candour.engine.audit.AuditAnswer;
+import org.candour.engine.audit.AuditSubject;
+import org.candour.engine.validation.Journal;
+
 /**
- * An audit's grid, as its report prints it. The report has more readers than the grid, so it has
- * no subject's name, no concern and no agency's own words.
+ * An audit's grid, as its report prints it. The report has more readers than the grid, so it has no
+ * subject's name, no concern and no agency's own words.
  */
 record AuditResults(AuditView view, Journal journal) {
   String purpose() {
     int asked = view.agencies().size();
     int subjects = audit().subjects().size();
     return audit().rules().hasSubjects()
-        ? "We asked " + asked + (asked == 1 ? " agency to audit its" : " agencies to audit their") + " work with " + subjects + (subjects == 1 ? " person." : " people.")
-        : "We asked " + Plural.count(asked, "organisation") + " for a self-assessment against " + Plural.count(audit().gradedQuestions().size(), "standard") + ".";
+        ? "We asked "
+            + asked
+            + (asked == 1 ? " agency to audit its" : " agencies to audit their")
+            + " work with "
+            + subjects
+            + (subjects == 1 ? " person." : " people.")
+        : "We asked "
+            + Plural.count(asked, "organisation")
+            + " for a self-assessment against "
+            + Plural.count(audit().gradedQuestions().size(), "standard")
+            + ".";
   }
 
   Passage.KeyFigures.Figure returned() {
-    return new Passage.KeyFigures.Figure(received() + " of " + view.agencies().size() * audit().topics().size(), audit().rules().hasSubjects() ? "audit forms were returned" : "self-assessments were returned");
+    return new Passage.KeyFigures.Figure(
+        received() + " of " + view.agencies().size() * audit().topics().size(),
+        audit().rules().hasSubjects()
+            ? "audit forms were returned"
+            : "self-assessments were returned");
   }
 
   List<Passage> method() {
     List<Passage> passages = new ArrayList<>();
     if (audit().rules().hasSubjects()) {
       passages.add(new Passage.Heading("What each agency was asked about each person"));
-      passages.add(new Passage.Points(audit().questions().stream().map(AuditQuestion::text).toList()));
+      passages.add(
+          new Passage.Points(audit().questions().stream().map(AuditQuestion::text).toList()));
     }
     passages.add(new Passage.Heading("Who took part"));
-    passages.add(new Passage.Table("Who took part", audit().rules().hasSubjects() ? List.of("Agency", "Forms returned") : List.of("Organisation", "Self-assessment"),
-        view.agencies().stream().map(agency -> List.of(agency.name(), progress(agency))).toList()));
+    passages.add(
+        new Passage.Table(
+            "Who took part",
+            audit().rules().hasSubjects()
+                ? List.of("Agency", "Forms returned")
+                : List.of("Organisation", "Self-assessment"),
+            view.agencies().stream()
+                .map(agency -> List.of(agency.name(), progress(agency)))
+                .toList()));
     return passages;
   }
 
@@ -66,7 +88,8 @@ record AuditResults(AuditView view, Journal journal) {
       passages.addAll(byStandard());
     }
     for (AuditQuestion question : audit().questions()) {
-      if (question.kind() == AuditQuestion.Kind.NUMERIC && view.replies(question).stream().anyMatch(reply -> reply.own().number().isPresent())) {
+      if (question.kind() == AuditQuestion.Kind.NUMERIC
+          && view.replies(question).stream().anyMatch(reply -> reply.own().number().isPresent())) {
         passages.add(new Passage.Heading(question.text()));
         passages.add(new Passage.Words(view.describe(question)));
       }
@@ -76,22 +99,45 @@ record AuditResults(AuditView view, Journal journal) {
 
   private List<Passage> bySubject(AuditQuestion question) {
     List<AuditView.Reply> replies = view.replies(question);
-    return List.of(new Passage.Heading(question.text()), new Passage.Note("Number of forms with each grade."), bars(question.text(), replies),
-        table("Subject", audit().subjects(), AuditSubject::label, subject -> replies.stream().filter(reply -> reply.subject().equals(subject)).toList()));
+    return List.of(
+        new Passage.Heading(question.text()),
+        new Passage.Note("Number of forms with each grade."),
+        bars(question.text(), replies),
+        table(
+            "Subject",
+            audit().subjects(),
+            AuditSubject::label,
+            subject -> replies.stream().filter(reply -> reply.subject().equals(subject)).toList()));
   }
 
   private List<Passage> byStandard() {
-    List<AuditView.Reply> replies = audit().gradedQuestions().stream().flatMap(question -> view.replies(question).stream()).toList();
-    long changed = replies.stream().filter(reply -> !reply.grade().equals(reply.own().answer())).count();
+    List<AuditView.Reply> replies =
+        audit().gradedQuestions().stream()
+            .flatMap(question -> view.replies(question).stream())
+            .toList();
+    long changed =
+        replies.stream().filter(reply -> !reply.grade().equals(reply.own().answer())).count();
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Heading("Grades across all standards"));
-    passages.add(new Passage.Note("Each organisation has one grade for each standard." + (changed == 0 ? "" : " These are the grades after moderation, which changed " + changed + " of them.")));
+    passages.add(
+        new Passage.Note(
+            "Each organisation has one grade for each standard."
+                + (changed == 0
+                    ? ""
+                    : " These are the grades after moderation, which changed "
+                        + changed
+                        + " of them.")));
     passages.add(bars("Grades across all standards", replies));
     passages.add(new Passage.Heading("Grades for each standard"));
     passages.add(table("Standard", audit().gradedQuestions(), AuditQuestion::text, view::replies));
     if (!awaitsForms()) {
       passages.add(new Passage.Heading("Grades for each organisation"));
-      passages.add(table("Organisation", view.agencies().stream().filter(agency -> received(agency) > 0).toList(), AuditView.Party::name, agency -> replies.stream().filter(reply -> reply.agency().equals(agency)).toList()));
+      passages.add(
+          table(
+              "Organisation",
+              view.agencies().stream().filter(agency -> received(agency) > 0).toList(),
+              AuditView.Party::name,
+              agency -> replies.stream().filter(reply -> reply.agency().equals(agency)).toList()));
     }
     return passages;
   }
@@ -107,21 +153,34 @@ record AuditResults(AuditView view, Journal journal) {
     return new Passage.Bars(name, bars);
   }
 
-  private <T> Passage table(String head, List<T> items, Function<T, String> name, Function<T, List<AuditView.Reply>> replies) {
+  private <T> Passage table(
+      String head,
+      List<T> items,
+      Function<T, String> name,
+      Function<T, List<AuditView.Reply>> replies) {
     List<AuditView.Reply> all = items.stream().map(replies).flatMap(List::stream).toList();
     List<String> scale = scale(all);
     List<List<String>> rows = new ArrayList<>();
     items.forEach(item -> rows.add(row(name.apply(item), replies.apply(item), scale)));
     rows.add(row("Total", all, scale));
-    return new Passage.Table("Grades for each " + Sentence.uncapitalise(head), Stream.concat(Stream.of(head), scale.stream()).toList(), rows, true);
+    return new Passage.Table(
+        "Grades for each " + Sentence.uncapitalise(head),
+        Stream.concat(Stream.of(head), scale.stream()).toList(),
+        rows,
+        true);
   }
 
   private static List<String> row(String name, List<AuditView.Reply> replies, List<String> scale) {
-    return Stream.concat(Stream.of(name), scale.stream().map(grade -> Long.toString(count(replies, grade)))).toList();
+    return Stream.concat(
+            Stream.of(name), scale.stream().map(grade -> Long.toString(count(replies, grade))))
+        .toList();
   }
 
   private List<String> scale(List<AuditView.Reply> replies) {
-    return Stream.concat(audit().grades().stream(), Stream.of(AuditAnswer.NO_INFORMATION).filter(none -> count(replies, none) > 0)).toList();
+    return Stream.concat(
+            audit().grades().stream(),
+            Stream.of(AuditAnswer.NO_INFORMATION).filter(none -> count(replies, none) > 0))
+        .toList();
   }
 
   private static long count(List<AuditView.Reply> replies, String grade) {
@@ -135,13 +194,27 @@ record AuditResults(AuditView view, Journal journal) {
     if (!awaitsForms()) {
       return List.of();
     }
-    return List.of(SectionGap.advice(audit().rules().hasSubjects() ? "Some forms have not been returned" : "Each organisation’s grades are left out until every return has been received or closed."));
+    return List.of(
+        SectionGap.advice(
+            audit().rules().hasSubjects()
+                ? "Some forms have not been returned"
+                : "Each organisation’s grades are left out until every return has been received or closed."));
   }
 
   /** An agency that has yet to answer must not see how another was graded. */
   private boolean awaitsForms() {
-    Set<String> closed = journal.active().flatMap(known -> known.event() instanceof ReturnEvent.ReturnClosed closing ? Stream.of(closing.agency()) : Stream.<String>empty()).collect(Collectors.toSet());
-    return view.agencies().stream().anyMatch(agency -> !audit().unanswered(agency.id()).isEmpty() && !closed.contains(agency.id()));
+    Set<String> closed =
+        journal
+            .active()
+            .flatMap(
+                known ->
+                    known.event() instanceof ReturnEvent.ReturnClosed closing
+                        ? Stream.of(closing.agency())
+                        : Stream.<String>empty())
+            .collect(Collectors.toSet());
+    return view.agencies().stream()
+        .anyMatch(
+            agency -> !audit().unanswered(agency.id()).isEmpty() && !closed.contains(agency.id()));
   }
 
   private int received() {

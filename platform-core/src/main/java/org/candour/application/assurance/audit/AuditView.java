@@ -1,12 +1,6 @@
 package org.candour.application.assurance.audit;
 
 import java.math.BigDecimal;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.pathway.AuditReportTemplate;
-import org.candour.engine.access.ReportAccess;
-import org.candour.domain.journal.FileEvent;
-import org.candour.domain.journal.ReportEvent;
-import org.candour.domain.journal.JournalEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +10,13 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.Audit;
@@ -51,9 +51,11 @@ public record AuditView(
 
   /** One agency's answer to a question about one subject, with the moderation of it if any. */
   public record Reply(Party agency, AuditSubject subject, AuditAnswer own, AuditAnswer moderated) {
-/** The moderated grade, or else the agency's own. */
-String grade() { return moderated.answer().isEmpty() ? own.answer() : moderated.answer(); }
-}
+    /** The moderated grade, or else the agency's own. */
+    String grade() {
+      return moderated.answer().isEmpty() ? own.answer() : moderated.answer();
+    }
+  }
 
   /** How many forms gave a grade, and how many have it after moderation. */
   public record GradeCount(String grade, long own, long moderated) {}
@@ -171,7 +173,8 @@ String grade() { return moderated.answer().isEmpty() ? own.answer() : moderated.
   }
 
   /** Says how many answered an open or numeric question, and the range of their numbers. */
-public String describe(AuditQuestion question) { List<Reply> replies = replies(question);
+  public String describe(AuditQuestion question) {
+    List<Reply> replies = replies(question);
     long none = replies.stream().filter(reply -> reply.own().hasNoInformation()).count();
     String answered =
         (replies.size() - none)
@@ -197,29 +200,58 @@ public String describe(AuditQuestion question) { List<Reply> replies = replies(q
         + ".";
   }
 
-/** Returns the audit as these entries show it. */
-AuditView asIn(List<JournalEntry> entries) {
-return new AuditView(caseView, review, Audit.of(review.type(), caseView.frameworks(), entries).orElseThrow(), lead, agencies, readsAll);
-}
+  /** Returns the audit as these entries show it. */
+  AuditView asIn(List<JournalEntry> entries) {
+    return new AuditView(
+        caseView,
+        review,
+        Audit.of(review.type(), caseView.frameworks(), entries).orElseThrow(),
+        lead,
+        agencies,
+        readsAll);
+  }
 
-/** Whether the reader may read a report that is drafted from it. Leads can start it early. */
-public boolean hasReport() {
-return readsAll && audit.isSent() && ReportAccess.isUnrestricted(review, caseView.papers(), caseView.unseen())
-&& AuditReportTemplate.of(review.type()).flatMap(report -> review.step(report.step().id())).filter(step -> step.isDone() ? wasSentFromDraft(step) : lead || step.state() != StepStatus.State.WAITS).isPresent();
-}
+  /** Whether the reader may read a report that is drafted from it. Leads can start it early. */
+  public boolean hasReport() {
+    return readsAll
+        && audit.isSent()
+        && ReportAccess.isUnrestricted(review, caseView.papers(), caseView.unseen())
+        && AuditReportTemplate.of(review.type())
+            .flatMap(report -> review.step(report.step().id()))
+            .filter(
+                step ->
+                    step.isDone()
+                        ? wasSentFromDraft(step)
+                        : lead || step.state() != StepStatus.State.WAITS)
+            .isPresent();
+  }
 
-/** Whether the report's latest version was written elsewhere, in place of the draft. */
-public boolean hasUploadedReport() { return lastVersionEvent(Long.MAX_VALUE).filter(FileEvent.class::isInstance).isPresent(); }
+  /** Whether the report's latest version was written elsewhere, in place of the draft. */
+  public boolean hasUploadedReport() {
+    return lastVersionEvent(Long.MAX_VALUE).filter(FileEvent.class::isInstance).isPresent();
+  }
 
-private boolean wasSentFromDraft(StepStatus step) { return step.sequence().flatMap(this::lastVersionEvent).filter(ReportEvent.class::isInstance).isPresent(); }
+  private boolean wasSentFromDraft(StepStatus step) {
+    return step.sequence()
+        .flatMap(this::lastVersionEvent)
+        .filter(ReportEvent.class::isInstance)
+        .isPresent();
+  }
 
-/** The figures are frozen after each version that was printed from the draft. */
-private Optional<JournalEvent> lastVersionEvent(long before) {
-return caseView.history().stream().filter(entry -> entry.sequence() < before).map(JournalEntry::event)
-.filter(event -> event instanceof ReportEvent.ReportFiguresFrozen || (event instanceof FileEvent.FileAttached file && file.document().equals(audit.rules().report()))).reduce((earlier, later) -> later);
-}
+  /** The figures are frozen after each version that was printed from the draft. */
+  private Optional<JournalEvent> lastVersionEvent(long before) {
+    return caseView.history().stream()
+        .filter(entry -> entry.sequence() < before)
+        .map(JournalEntry::event)
+        .filter(
+            event ->
+                event instanceof ReportEvent.ReportFiguresFrozen
+                    || (event instanceof FileEvent.FileAttached file
+                        && file.document().map(version -> version.id()).equals(audit.rules().report())))
+        .reduce((earlier, later) -> later);
+  }
 
-/** Whether the reader can change the questions and subjects, and follow up concerns. */
+  /** Whether the reader can change the questions and subjects, and follow up concerns. */
   public boolean canEdit() {
     return lead && isWritable();
   }

@@ -67,7 +67,7 @@ public record SectionedDocument(String title, List<String> introduction, List<Se
     }
   }
 
-  /** Lays it out for Word and PDF. A draft is always sensitive, and says so on every page. */
+  /** Lays it out for Word and PDF. */
   public GeneratedPaper toPaper(
       String marking, String fileName, boolean draft, Letterhead letterhead) {
     List<Passage> passages = new ArrayList<>();
@@ -76,6 +76,17 @@ public record SectionedDocument(String title, List<String> introduction, List<Se
       passages.add(new Passage.Heading(section.heading()));
       passages.addAll(section.passages());
     }
+    return paper(title, passages, marking, fileName, draft, letterhead);
+  }
+
+  /** Returns a report's paper. A draft is always sensitive, and says so on every page. */
+  public static GeneratedPaper paper(
+      String title,
+      List<Passage> passages,
+      String marking,
+      String fileName,
+      boolean draft,
+      Letterhead letterhead) {
     return new GeneratedPaper(
         title,
         draft ? SENSITIVE + " - DRAFT" : marking,

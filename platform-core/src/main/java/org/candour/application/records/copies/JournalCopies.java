@@ -1,8 +1,5 @@
 package org.candour.application.records.copies;
 
-import org.candour.domain.journal.LearningEvent;
-import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.domain.journal.AuditEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,7 +19,9 @@ import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -31,6 +30,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -165,17 +165,19 @@ final class JournalCopies {
             .collect(Collectors.toSet());
     Map<String, Long> sections = new HashMap<>();
     boolean audit = journal.stream().anyMatch(entry -> entry.event() instanceof AuditEvent);
-boolean listedChanged = false;
-Optional<JournalEntry> document = Optional.empty();
+    boolean listedChanged = false;
+    Optional<JournalEntry> document = Optional.empty();
     for (JournalEntry entry : journal) {
-listedChanged |= audit && changed.contains(entry.sequence()) && isListedInAuditReport(entry.event());
+      listedChanged |=
+          audit && changed.contains(entry.sequence()) && isListedInAuditReport(entry.event());
       if (entry.event() instanceof ReportEvent.ReportSectionSaved saved) {
         sections.put(saved.section(), entry.sequence());
       } else if (entry.event() instanceof FileEvent.FileAttached file
           && file.document().isPresent()) {
         document = Optional.of(entry);
       } else if (entry.event() instanceof ReportEvent.ReportFiguresFrozen
-          && (changed.contains(entry.sequence()) || listedChanged
+          && (changed.contains(entry.sequence())
+              || listedChanged
               || !Collections.disjoint(changed, sections.values()))) {
         document
             .filter(
@@ -187,10 +189,13 @@ listedChanged |= audit && changed.contains(entry.sequence()) && isListedInAuditR
   }
 
   private static boolean isListedInAuditReport(JournalEvent event) {
-return event instanceof ReviewEvent.ReviewOpened || event instanceof AuditEvent.AuditQuestionsSet || event instanceof LearningEvent.FindingRecorded || event instanceof ActionPlanEvent;
-}
+    return event instanceof ReviewEvent.ReviewOpened
+        || event instanceof AuditEvent.AuditQuestionsSet
+        || event instanceof LearningEvent.FindingRecorded
+        || event instanceof ActionPlanEvent;
+  }
 
-void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {
+  void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {
     files(isCopy).forEach(file -> addFile(file, title.apply(file) + ", wherever it is shown"));
   }
 

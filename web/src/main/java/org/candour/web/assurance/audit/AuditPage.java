@@ -1,6 +1,5 @@
 package org.candour.web.assurance.audit;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,8 @@ public record AuditPage(
     String requestUrl,
     List<OwnForms> own,
     List<AuditSubject> subjects,
-    boolean readsAll, boolean hasReport,
+    boolean readsAll,
+    boolean hasReport,
     AuditGrid grid,
     List<QuestionSummary> questions) {
 
@@ -71,7 +71,8 @@ public record AuditPage(
             .map(agency -> ownForms(view, agency))
             .toList(),
         audit.subjects(),
-        view.readsAll(), view.hasReport(),
+        view.readsAll(),
+        view.hasReport(),
         AuditGrid.of(view, gradeWanted),
         audit.questions().stream().map(question -> summary(view, question)).toList());
   }
@@ -101,5 +102,4 @@ public record AuditPage(
         replies.isEmpty() || counted ? "" : view.describe(question),
         counted ? view.counts(question) : List.of());
   }
-
 }

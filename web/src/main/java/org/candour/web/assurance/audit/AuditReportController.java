@@ -1,35 +1,35 @@
 package org.candour.web.assurance.audit;
 
-import org.candour.web.common.FlashMessage;
-import org.candour.application.common.command.ReportCommand;
-import org.candour.web.common.sections.SectionEditor;
 import jakarta.enterprise.context.RequestScoped;
-import org.candour.web.common.PageResponses;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import org.jspecify.annotations.Nullable;
-import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.cases.files.AttachmentService;
-import jakarta.ws.rs.POST;
-import org.candour.http.Heavy;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.GET;
-import org.candour.web.common.AbstractController;
-import org.candour.web.common.sections.SectionFlow;
-import org.candour.web.common.form.FormData;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.candour.application.assurance.audit.AuditReport;
+import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.application.assurance.audit.AuditReportService;
-import jakarta.ws.rs.QueryParam;
+import org.candour.web.common.AbstractController;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import jakarta.ws.rs.PathParam;
 import org.candour.web.common.form.FormPage;
-import org.candour.domain.pathway.AuditReportTemplate;
-import org.candour.application.assurance.audit.AuditReport;
-import jakarta.inject.Inject;
-import java.util.List;
-import jakarta.ws.rs.Path;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.sections.SectionEditor;
+import org.candour.web.common.sections.SectionFlow;
+import org.jspecify.annotations.Nullable;
 
 /** Shows an audit's report, and handles writing and sending it. */
 @Path("p/{partnership}/cases/{reference}/audit/report")
@@ -41,19 +41,25 @@ public class AuditReportController extends AbstractController {
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
-  public Response report(@QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
+  public Response report(
+      @QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
     AuditReport report = open();
     return preview != null || !report.canEdit()
-        ? FormFlow.of(form -> page("audit/report.vm", report, AuditReportTemplate.SUMMARY, done)).show()
-        : editor(SectionEditor.firstGap(AuditReportPage.outline(report)), done).show(report, FormData.empty());
+        ? FormFlow.of(form -> page("audit/report.vm", report, AuditReportTemplate.SUMMARY, done))
+            .show()
+        : editor(SectionEditor.firstGap(AuditReportPage.outline(report)), done)
+            .show(report, FormData.empty());
   }
 
   @GET
   @Path("sections/{section}")
-  public Response section(@PathParam("section") String id, @QueryParam("done") @Nullable String done) {
+  public Response section(
+      @PathParam("section") String id, @QueryParam("done") @Nullable String done) {
     AuditReport report = open();
     require(report.section(id).isPresent());
-    return report.canEdit() ? editor(id, done).show(report, FormData.empty()) : PageResponses.redirectTo(AuditUrls.of(report.view()).report());
+    return report.canEdit()
+        ? editor(id, done).show(report, FormData.empty())
+        : PageResponses.redirectTo(AuditUrls.of(report.view()).report());
   }
 
   /** Saves a section, and then does what the button says. */
@@ -75,26 +81,55 @@ public class AuditReportController extends AbstractController {
     String id = data.text("section");
     require(report.section(id).isPresent());
     SectionFlow<AuditReport> editor = editor(id, null);
-    return editor.submit(report, data, saver(report, id), (saved, form) -> dispatch(editor.form(saved), saved, form));
+    return editor.submit(
+        report,
+        data,
+        saver(report, id),
+        (saved, form) -> dispatch(editor.form(saved), saved, form));
   }
 
   private Response dispatch(FormFlow flow, AuditReport report, FormData data) {
     List<SectionEditor.Entry> outline = AuditReportPage.outline(report);
-    return flow.refusals(reasons -> reasons.stream().map(reason -> SectionEditor.errorAt(reason, outline, List.of())).toList())
-        .submit(data, options -> auditReportService.send(user(), reference, attachments, CommandOptions.now().confirmingMatches(data.matchReason())), AuditUrls.of(report.view()).report(), FlashMessage.AUDIT_REPORT_SENT);
+    return flow.refusals(
+            reasons ->
+                reasons.stream()
+                    .map(reason -> SectionEditor.errorAt(reason, outline, List.of()))
+                    .toList())
+        .submit(
+            data,
+            options ->
+                auditReportService.send(
+                    user(),
+                    reference,
+                    attachments,
+                    CommandOptions.now().confirmingMatches(data.matchReason())),
+            AuditUrls.of(report.view()).report(),
+            FlashMessage.AUDIT_REPORT_SENT);
   }
 
   private SectionFlow.Saver<AuditReport> saver(AuditReport report, String id) {
     String review = report.view().review().review();
-    return (text, revision, options) -> auditReportService.save(user(), reference, new ReportCommand.SaveReportSection(review, id, text, revision), options);
+    return (text, revision, options) ->
+        auditReportService.save(
+            user(),
+            reference,
+            new ReportCommand.SaveReportSection(review, id, text, revision),
+            options);
   }
 
   private SectionFlow<AuditReport> editor(String id, @Nullable String done) {
-    return new SectionFlow<>(report -> AuditReportPage.editor(report, id), report -> page("audit/editor.vm", report, id, done));
+    return new SectionFlow<>(
+        report -> AuditReportPage.editor(report, id),
+        report -> page("audit/editor.vm", report, id, done));
   }
 
-  private static FormPage page(String template, AuditReport report, String id, @Nullable String done) {
-    return new FormPage(template, CaseHeader.subpage(report.view().caseView(), report.template().name()).withBanner(FlashMessage.textFor(done)), AuditReportPage.of(report, id));
+  private static FormPage page(
+      String template, AuditReport report, String id, @Nullable String done) {
+    return new FormPage(
+        template,
+        CaseHeader.subpage(report.view().caseView(), report.template().name())
+            .withBanner(FlashMessage.textFor(done)),
+        AuditReportPage.of(report, id));
   }
 
   private AuditReport open() {

@@ -1,12 +1,12 @@
 package org.candour.web.assurance.audit;
 
-import org.candour.document.pdf.GeneratedPaper;
 import jakarta.enterprise.context.RequestScoped;
-import org.candour.application.assurance.audit.AuditReportService;
-import java.util.Optional;
-import org.candour.web.common.sections.SectionedDownload;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
+import java.util.Optional;
+import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads an audit's report. */
 @Path("p/{partnership}/cases/{reference}/audit/report/download")

@@ -1,21 +1,22 @@
 package org.candour.web.assurance.audit;
 
-import org.candour.domain.pathway.AuditQuestion;
-import org.candour.application.cases.CaseView;
 import java.util.ArrayList;
-import org.candour.domain.tenancy.PersonNames;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditView;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SectionedDocument;
+import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.SectionEditor;
-import org.candour.domain.rule.Reason;
-import org.candour.application.common.sections.SectionedDocument;
-import java.util.Map;
-import org.candour.domain.pathway.AuditReportTemplate;
-import org.candour.application.assurance.audit.AuditReport;
-import org.candour.application.common.sections.ReportText;
-import org.candour.web.common.Urls;
-import java.util.List;
+
 /** View model of an audit's report, whole or with one section open in the editor. */
 public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor editor) {
   /** A self-assessment by hundreds of schools has too many answers for one page. */
@@ -24,23 +25,56 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
   private static final int SUGGESTED_SOURCES = 4;
 
   static AuditReportPage of(AuditReport report, String id) {
-    return new AuditReportPage(CaseHeader.of(report.view().caseView(), "/report"), report, editor(report, id));
+    return new AuditReportPage(
+        CaseHeader.of(report.view().caseView(), "/report"), report, editor(report, id));
   }
 
   static List<SectionEditor.Entry> outline(AuditReport report) {
-    return report.sections().stream().map(section -> new SectionEditor.Entry(section.id(), section.template().name(), section.gaps())).toList();
+    return report.sections().stream()
+        .map(
+            section ->
+                new SectionEditor.Entry(section.id(), section.template().name(), section.gaps()))
+        .toList();
   }
 
   static SectionEditor editor(AuditReport report, String id) {
     AuditReport.Section section = report.section(id).orElseThrow();
     CaseView matter = report.view().caseView();
     String base = CaseHeader.url(matter.caller(), matter.reference());
-    String savedBy = section.edit().map(entry -> PersonNames.nameOf(matter.names(), entry.metadata().by().person())).orElse("");
-    String step = Urls.of("reviews", report.view().review().review(), "steps", report.template().step().id(), "do");
-    return new SectionEditor(AuditUrls.of(report.view()).report(), outline(report),
-        new SectionEditor.Open(id, section.template().name(), section.template().hint(), section.text(), section.revision(), savedBy, report.canEdit(), PassageView.of(section.listed())),
+    String savedBy =
+        section
+            .edit()
+            .map(entry -> PersonNames.nameOf(matter.names(), entry.metadata().by().person()))
+            .orElse("");
+    String step =
+        Urls.of(
+            "reviews",
+            report.view().review().review(),
+            "steps",
+            report.template().step().id(),
+            "do");
+    return new SectionEditor(
+        AuditUrls.of(report.view()).report(),
+        outline(report),
+        new SectionEditor.Open(
+            id,
+            section.template().name(),
+            section.template().hint(),
+            section.text(),
+            section.revision(),
+            savedBy,
+            report.canEdit(),
+            PassageView.of(section.listed())),
         isAboutFindings(id) ? sources(report.view()) : List.of(),
-        Map.of("history", base + "/history", "findings", base + "/learning", "actions", base + "/actions", "upload", base + step + "?manual=true"));
+        Map.of(
+            "history",
+            base + "/history",
+            "findings",
+            base + "/learning",
+            "actions",
+            base + "/actions",
+            "upload",
+            base + step + "?manual=true"));
   }
 
   private static boolean isAboutFindings(String id) {
@@ -52,9 +86,20 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
     List<SectionEditor.Source> sources = new ArrayList<>();
     for (AuditQuestion question : view.audit().questions()) {
       for (AuditView.Reply reply : view.replies(question)) {
-        String text = ReportText.normalise(question.kind() == AuditQuestion.Kind.OPEN ? reply.own().answer() : reply.own().evidence());
+        String text =
+            ReportText.normalise(
+                question.kind() == AuditQuestion.Kind.OPEN
+                    ? reply.own().answer()
+                    : reply.own().evidence());
         if (!text.isEmpty() && !reply.own().hasNoInformation() && sources.size() < MAX_SOURCES) {
-          sources.add(new SectionEditor.Source(String.join("-", reply.agency().id(), reply.subject().id(), question.id()), reply.agency().name(), reply.subject().label() + ": " + question.text(), text, "“" + text + "”", sources.size() < SUGGESTED_SOURCES));
+          sources.add(
+              new SectionEditor.Source(
+                  String.join("-", reply.agency().id(), reply.subject().id(), question.id()),
+                  reply.agency().name(),
+                  reply.subject().label() + ": " + question.text(),
+                  text,
+                  "“" + text + "”",
+                  sources.size() < SUGGESTED_SOURCES));
         }
       }
     }

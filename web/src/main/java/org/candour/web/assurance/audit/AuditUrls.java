@@ -37,9 +37,11 @@ public record AuditUrls(String base) {
     return base + "/answers?question=" + Urls.encode(question);
   }
 
-  public String report() { return base + "/report"; }
+  public String report() {
+    return base + "/report";
+  }
 
-public String concerns() {
+  public String concerns() {
     return base + "/concerns";
   }
 

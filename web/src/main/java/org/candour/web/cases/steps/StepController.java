@@ -1,7 +1,5 @@
 package org.candour.web.cases.steps;
 
-import org.candour.domain.pathway.AuditReportTemplate;
-import org.candour.application.assurance.audit.AuditService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -15,6 +13,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -26,6 +25,7 @@ import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.work.reminders.NoticeService;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -64,7 +64,7 @@ public class StepController extends AbstractController {
   private static final String NOTICE = "notice";
 
   @Inject AuditService auditService;
-@Inject ReportService reportService;
+  @Inject ReportService reportService;
   @Inject CaseService caseService;
   @Inject NoticeService noticeService;
   @Inject EmailAvailability email;
@@ -177,8 +177,14 @@ public class StepController extends AbstractController {
     if (type.audit().filter(audit -> audit.returns().equals(step)).isPresent()) {
       return Optional.of("/audit");
     }
-    if (AuditReportTemplate.of(type).filter(report -> report.step().id().equals(step)).isPresent() && auditService.view(user(), reference).filter(audit -> audit.hasReport() && !audit.hasUploadedReport()).isPresent()) { return Optional.of("/audit/report"); }
-if (type.step(step)
+    if (AuditReportTemplate.of(type).filter(report -> report.step().id().equals(step)).isPresent()
+        && auditService
+            .view(user(), reference)
+            .filter(audit -> audit.hasReport() && !audit.hasUploadedReport())
+            .isPresent()) {
+      return Optional.of("/audit/report");
+    }
+    if (type.step(step)
         .filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN))
         .isPresent()) {
       return Optional.of("/audit/concerns");

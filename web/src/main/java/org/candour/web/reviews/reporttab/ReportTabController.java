@@ -1,7 +1,5 @@
 package org.candour.web.reviews.reporttab;
 
-import org.candour.application.assurance.audit.AuditService;
-import org.candour.application.assurance.audit.AuditView;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -10,6 +8,8 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import org.candour.application.assurance.audit.AuditService;
+import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.documents.DocumentService;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ReportTabController extends AbstractController {
   @Inject AuditService auditService;
-@Inject DocumentService documentService;
+  @Inject DocumentService documentService;
   @Inject CommissionService commissionService;
   @Inject PublicationService publicationService;
 
@@ -47,6 +47,8 @@ public class ReportTabController extends AbstractController {
         ReportTabPage.of(
             documents,
             commissionService.view(user(), reference).orElseThrow(NotFoundException::new),
-            publicationService.viewWithoutSearch(user(), reference), AuditView.auditIn(view).isPresent() && auditService.view(user(), reference).filter(AuditView::hasReport).isPresent()));
+            publicationService.viewWithoutSearch(user(), reference),
+            AuditView.auditIn(view).isPresent()
+                && auditService.view(user(), reference).filter(AuditView::hasReport).isPresent()));
   }
 }

@@ -38,12 +38,19 @@ public record ReportTabPage(
   public record Review(String name, List<ReportSummary> reports, List<DocumentCard> documents) {}
 
   static ReportTabPage of(
-      DocumentsView documents, CommissionView commission, Optional<PublicationView> publication, boolean hasAuditReport) {
+      DocumentsView documents,
+      CommissionView commission,
+      Optional<PublicationView> publication,
+      boolean hasAuditReport) {
     CaseView view = documents.caseView();
     return new ReportTabPage(
         CaseHeader.of(view, "/report"),
         MatterView.of(view)
-            .map(matter -> hasAuditReport ? CaseHeader.url(view.caller(), view.reference()) + "/audit/report" : CaseHeader.periodReportUrl(view.caller(), matter))
+            .map(
+                matter ->
+                    hasAuditReport
+                        ? CaseHeader.url(view.caller(), view.reference()) + "/audit/report"
+                        : CaseHeader.periodReportUrl(view.caller(), matter))
             .orElse(""),
         view.assessment().reviews().stream()
             .map(review -> review(documents, review))

@@ -25,7 +25,8 @@ class ReportTabPageTest {
         ReportTabPage.of(
             new DocumentsView(view, List.of(), Map.of()),
             new CommissionView(view, List.of(), Optional.empty()),
-            Optional.empty(), false);
+            Optional.empty(),
+            false);
 
     String html =
         TestPageRenderer.page("reporttab/report.vm", CaseHeader.subpage(view, "Report"), page);
