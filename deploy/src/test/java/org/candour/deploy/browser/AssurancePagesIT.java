@@ -13,7 +13,9 @@ class AssurancePagesIT extends AbstractPageSweep {
   void audit_grid_and_return_form() {
     BrowserUser user = signedIn("dudley", "Angela Dunn");
     String audit = matter(user, "multi-agency-audit", "Neglect of teenagers") + "/audit";
-    check(audit); check(audit + "/report"); check(audit + "/report?preview=true");
+    check(audit);
+    check(audit + "/report");
+    check(audit + "/report?preview=true");
 
     user.signInAs("Farah Aziz");
     check(audit + "/forms/icb/subject-2");

@@ -1,48 +1,48 @@
 package org.candour.deploy.demo;
 
-import org.candour.engine.assessment.StepStatus;
-import java.util.Map;
-import org.candour.domain.rule.Reason;
-import org.candour.engine.retention.RetentionStatus;
-import org.candour.application.cases.CaseView;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.journal.FileEvent;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.domain.time.AtInstant;
-import java.util.List;
-import org.junit.jupiter.api.DisplayName;
-import org.candour.application.common.command.DecisionCommand;
-import org.junit.jupiter.api.BeforeAll;
-import java.time.LocalDate;
-import org.candour.domain.journal.LearningEvent;
-import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.ReportCommand;
-import org.junit.jupiter.api.Test;
-import org.candour.document.pdf.PlainPassages;
-import org.candour.application.assurance.audit.AuditReportService;
-import java.util.Set;
-import org.candour.application.cases.CaseService;
-import org.candour.application.common.command.AgencyCommand;
-import java.util.Optional;
-import org.candour.application.common.command.LearningCommand;
-import org.candour.application.common.command.ActionCommand;
-import org.candour.domain.journal.ReportEvent;
-import org.candour.engine.learning.LearningJournal;
-import org.candour.engine.documents.ReviewDocuments;
-import java.util.stream.Collectors;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.TenantUser;
-import org.candour.engine.documents.DocumentVersion;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.application.common.command.Outcome;
-import org.junit.jupiter.api.AfterAll;
-import org.candour.application.common.command.ReturnChangeCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.assurance.audit.AuditReport;
+import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.LearningCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.document.pdf.PlainPassages;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.retention.RetentionStatus;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("database")
 @DisplayName("The reports of the demo's audits")
@@ -71,21 +71,46 @@ class AuditReportTest {
 
   @Test
   void findings_are_typed_once_and_reach_the_report_and_the_acknowledgement() {
-    assertThat(refusal(send(DUDLEY, NEGLECT))).contains("Learning event", "at least one finding", "no actions", "Answer this section");
+    assertThat(refusal(send(DUDLEY, NEGLECT)))
+        .contains("Learning event", "at least one finding", "no actions", "Answer this section");
     assertThat(versions(DUDLEY, NEGLECT)).isEmpty();
     find(DUDLEY, NEGLECT, "Patterns were seen late.", false);
     assertThat(state(DUDLEY, NEGLECT, ACKNOWLEDGED)).isEqualTo(StepStatus.State.NOT_ASKED);
     find(DUDLEY, NEGLECT, "Mentors listened.", true);
     doStep(DUDLEY, NEGLECT, "learning-event");
-    ActionCommand.AgreeActions.Agreed action = new ActionCommand.AgreeActions.Agreed("Review the logs each term", "education", Optional.empty(), LocalDate.of(2026, 9, 1), Optional.of("Earlier referrals"), Optional.empty());
-    execute(DUDLEY, NEGLECT, new ActionCommand.AgreeActions(REVIEW, Optional.empty(), Optional.empty(), Optional.of("Draw concerns together"), List.of(action)));
+    ActionCommand.AgreeActions.Agreed action =
+        new ActionCommand.AgreeActions.Agreed(
+            "Review the logs each term",
+            "education",
+            Optional.empty(),
+            LocalDate.of(2026, 9, 1),
+            Optional.of("Earlier referrals"),
+            Optional.empty());
+    execute(
+        DUDLEY,
+        NEGLECT,
+        new ActionCommand.AgreeActions(
+            REVIEW,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Draw concerns together"),
+            List.of(action)));
     done(save(DUDLEY, NEGLECT, "answer-event-conclusions", "Supervision matters most."));
     assertThat(reports.paper(DUDLEY, NEGLECT).orElseThrow().marking()).contains("DRAFT");
 
     done(send(DUDLEY, NEGLECT));
 
     String sent = text(DUDLEY, NEGLECT);
-    assertThat(sent).contains("4 of 9 audit forms", "Total|0|2|1|0|1|", "Finding 1|Patterns were seen late.", "Example 1|Mentors listened.", "Three young people", "Supervision matters most.", "Review the logs each term").doesNotContain("Kai", "missing episodes", "Attendance fell");
+    assertThat(sent)
+        .contains(
+            "4 of 9 audit forms",
+            "Total|0|2|1|0|1|",
+            "Finding 1|Patterns were seen late.",
+            "Example 1|Mentors listened.",
+            "Three young people",
+            "Supervision matters most.",
+            "Review the logs each term")
+        .doesNotContain("Kai", "missing episodes", "Attendance fell");
     assertThat(reports.paper(DUDLEY, NEGLECT).orElseThrow().marking()).doesNotContain("DRAFT");
     assertThat(state(DUDLEY, NEGLECT, "ratified-for-a-child")).isEqualTo(StepStatus.State.OPEN);
     assertThat(refusal(send(DUDLEY, NEGLECT))).contains("already been sent");
@@ -99,8 +124,13 @@ class AuditReportTest {
     assertThat(state(DUDLEY, NEGLECT, ACKNOWLEDGED)).isEqualTo(StepStatus.State.MET);
     assertThat(text(DUDLEY, NEGLECT)).isEqualTo(sent);
 
-    long finding = new LearningJournal(matter(DUDLEY, NEGLECT).history()).findings().get(0).sequence();
-    execute(DUDLEY, NEGLECT, new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(finding, LearningEvent.FINDING)), "Asked to."));
+    long finding =
+        new LearningJournal(matter(DUDLEY, NEGLECT).history()).findings().get(0).sequence();
+    execute(
+        DUDLEY,
+        NEGLECT,
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(finding, LearningEvent.FINDING)), "Asked to."));
     assertThat(text(DUDLEY, NEGLECT)).doesNotContain("Patterns");
     assertThat(RetentionStatus.personal(versions(DUDLEY, NEGLECT).get(0))).isEmpty();
   }
@@ -109,10 +139,16 @@ class AuditReportTest {
   void a_section_is_checked_for_names_and_never_overwrites_a_colleague() throws Exception {
     try (DemoFixture own = DemoFixture.copyOf("dudley")) {
       AuditReportService service = own.casework.auditReports();
-      assertThat(refusal(service.save(DUDLEY, NEGLECT, section("summary", "Leah Sandford was missed."), NOW))).contains("“Leah Sandford”");
-      assertThat(refusal(service.save(DUDLEY, NEGLECT, section("appendix", "Words."), NOW))).contains("no such section");
+      assertThat(
+              refusal(
+                  service.save(
+                      DUDLEY, NEGLECT, section("summary", "Leah Sandford was missed."), NOW)))
+          .contains("“Leah Sandford”");
+      assertThat(refusal(service.save(DUDLEY, NEGLECT, section("appendix", "Words."), NOW)))
+          .contains("no such section");
       done(service.save(user("dudley", "malik-rowe"), NEGLECT, section("summary", "First."), NOW));
-      assertThat(service.save(DUDLEY, NEGLECT, section("summary", "Second."), NOW)).isInstanceOf(Outcome.Changed.class);
+      assertThat(service.save(DUDLEY, NEGLECT, section("summary", "Second."), NOW))
+          .isInstanceOf(Outcome.Changed.class);
       assertThat(service.view(user("dudley", "peter-lowe"), NEGLECT)).isEmpty();
     }
   }
@@ -121,19 +157,38 @@ class AuditReportTest {
   void a_section_11_report_uses_moderated_grades_and_a_report_sent_back_becomes_version_2() {
     doStep(MK, SECTION_11, "moderated");
     find(MK, SECTION_11, "Few services ask children.", false);
-    assertThat(text(MK, SECTION_11)).contains("2 of 3 self-assessments", "Not returned", "shape the service.|0|0|2|0|", "changed 1 of them").doesNotContain("Grades for each organisation");
-    assertThat(refusal(save(user("mk-together", "imran-qureshi"), SECTION_11, "summary", "Words."))).contains("Only those who lead");
+    assertThat(text(MK, SECTION_11))
+        .contains(
+            "2 of 3 self-assessments",
+            "Not returned",
+            "shape the service.|0|0|2|0|",
+            "changed 1 of them")
+        .doesNotContain("Grades for each organisation");
+    assertThat(refusal(save(user("mk-together", "imran-qureshi"), SECTION_11, "summary", "Words.")))
+        .contains("Only those who lead");
     done(send(MK, SECTION_11));
 
     decide("sent-back");
-    done(demo.casework.returnChanges().execute(MK, SECTION_11, new ReturnChangeCommand.CloseReturn(REVIEW, "self-assessments", "mkcc", "No reply."), NOW));
+    done(
+        demo.casework
+            .returnChanges()
+            .execute(
+                MK,
+                SECTION_11,
+                new ReturnChangeCommand.CloseReturn(
+                    REVIEW, "self-assessments", "mkcc", "No reply."),
+                NOW));
     done(save(MK, SECTION_11, "summary", "Most standards are met."));
     done(send(MK, SECTION_11));
     decide("agreed");
 
     assertThat(text(MK, SECTION_11)).contains("Most standards", "Thames Valley Police|0|0|2|6|");
     CaseView audit = matter(MK, SECTION_11);
-    assertThat(ReviewDocuments.of(audit.assessment().matter().orElseThrow(), audit.history()).approved("audit-report-document").map(DocumentVersion::number)).contains(2);
+    assertThat(
+            ReviewDocuments.of(audit.assessment().matter().orElseThrow(), audit.history())
+                .approved("audit-report-document")
+                .map(DocumentVersion::number))
+        .contains(2);
   }
 
   @Test
@@ -142,23 +197,49 @@ class AuditReportTest {
       TenantUser member = user("dudley", "tessa-crane");
       CaseService cases = own.casework.cases();
       done(cases.execute(DUDLEY, NEGLECT, step("learning-event"), NOW));
-      done(own.casework.auditReports().save(DUDLEY, NEGLECT, section("summary", "A quotation."), NOW));
+      done(
+          own.casework
+              .auditReports()
+              .save(DUDLEY, NEGLECT, section("summary", "A quotation."), NOW));
       assertThat(own.casework.auditReports().view(member, NEGLECT)).isPresent();
 
-      done(cases.execute(DUDLEY, NEGLECT, new AgencyCommand.NameAgencies(REVIEW, Set.of("dudley-council")), NOW));
+      done(
+          cases.execute(
+              DUDLEY,
+              NEGLECT,
+              new AgencyCommand.NameAgencies(REVIEW, Set.of("dudley-council")),
+              NOW));
 
       assertThat(own.casework.auditReports().paper(member, NEGLECT)).isEmpty();
-      assertThat(cases.view(member, NEGLECT).orElseThrow().history()).noneMatch(entry -> entry.event() instanceof ReportEvent);
+      assertThat(cases.view(member, NEGLECT).orElseThrow().history())
+          .noneMatch(entry -> entry.event() instanceof ReportEvent);
     }
   }
 
   private static void decide(String option) {
-    CommandOptions reported = NOW.reportedAt(new AtInstant(demo.clock.instant())).withVersionTag(matter(MK, SECTION_11).tag());
-    done(demo.casework.cases().execute(MK, SECTION_11, new DecisionCommand.Decide(REVIEW, "audit-findings", option, Map.of()), reported));
+    CommandOptions reported =
+        NOW.reportedAt(new AtInstant(demo.clock.instant()))
+            .withVersionTag(matter(MK, SECTION_11).tag());
+    done(
+        demo.casework
+            .cases()
+            .execute(
+                MK,
+                SECTION_11,
+                new DecisionCommand.Decide(REVIEW, "audit-findings", option, Map.of()),
+                reported));
   }
 
   private static void find(TenantUser by, String audit, String text, boolean good) {
-    done(demo.casework.learning().execute(by, audit, new LearningCommand.RecordFinding(REVIEW, text, List.of("neglect"), good, false, false, List.of(), false), NOW));
+    done(
+        demo.casework
+            .learning()
+            .execute(
+                by,
+                audit,
+                new LearningCommand.RecordFinding(
+                    REVIEW, text, List.of("neglect"), good, false, false, List.of(), false),
+                NOW));
   }
 
   private static CaseCommand step(String id) {
@@ -186,7 +267,9 @@ class AuditReportTest {
   }
 
   private static String text(TenantUser reader, String audit) {
-    return reports.paper(reader, audit).orElseThrow().passages().stream().flatMap(PlainPassages::texts).collect(Collectors.joining("|"));
+    return reports.paper(reader, audit).orElseThrow().passages().stream()
+        .flatMap(PlainPassages::texts)
+        .collect(Collectors.joining("|"));
   }
 
   private static CaseView matter(TenantUser reader, String audit) {
@@ -194,11 +277,19 @@ class AuditReportTest {
   }
 
   private static StepStatus.State state(TenantUser reader, String audit, String step) {
-    return matter(reader, audit).assessment().matter().orElseThrow().step(step).orElseThrow().state();
+    return matter(reader, audit)
+        .assessment()
+        .matter()
+        .orElseThrow()
+        .step(step)
+        .orElseThrow()
+        .state();
   }
 
   private static List<JournalEntry> versions(TenantUser reader, String audit) {
-    return matter(reader, audit).history().stream().filter(entry -> entry.event() instanceof FileEvent.FileAttached).toList();
+    return matter(reader, audit).history().stream()
+        .filter(entry -> entry.event() instanceof FileEvent.FileAttached)
+        .toList();
   }
 
   private static void done(Outcome<?> outcome) {
@@ -207,7 +298,8 @@ class AuditReportTest {
 
   private static String refusal(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome).reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
+    return ((Outcome.Refused<?>) outcome)
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private static TenantUser user(String partnership, String person) {

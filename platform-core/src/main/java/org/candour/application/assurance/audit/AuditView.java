@@ -247,7 +247,9 @@ public record AuditView(
             event ->
                 event instanceof ReportEvent.ReportFiguresFrozen
                     || (event instanceof FileEvent.FileAttached file
-                        && file.document().map(version -> version.id()).equals(audit.rules().report())))
+                        && file.document()
+                            .map(version -> version.id())
+                            .equals(audit.rules().report())))
         .reduce((earlier, later) -> later);
   }
 
