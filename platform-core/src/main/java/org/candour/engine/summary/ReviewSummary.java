@@ -42,7 +42,8 @@ public record ReviewSummary(
     List<RecommendationSummary> recommendations,
     List<ActionSummary> actions,
     int furtherSubjects,
-    Optional<ReviewFigures> conduct) {
+    Optional<ReviewFigures> conduct,
+    Route route) {
   public ReviewSummary {
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
@@ -84,7 +85,29 @@ public record ReviewSummary(
         recommendations,
         actions,
         0,
-        Optional.empty());
+        Optional.empty(),
+        Route.ORDINARY);
+  }
+
+  /**
+   * How a review began and how it can end.
+   *
+   * @param addedUnderWay whether some of its work was done before it was added to the service
+   * @param needsReport whether its policy has a report to sign off or publish
+   * @param followsOn whether it carries out the decision of an earlier review in its case
+   * @param handedOver when a later review in its case began to carry out its decision
+   */
+  public record Route(
+      boolean addedUnderWay,
+      boolean needsReport,
+      boolean followsOn,
+      Optional<LocalDate> handedOver) {
+    public static final Route ORDINARY = new Route(false, true, false, Optional.empty());
+
+    Route asAt(LocalDate day) {
+      return new Route(
+          addedUnderWay, needsReport, followsOn, handedOver.filter(when -> !when.isAfter(day)));
+    }
   }
 
   /** Where a summary comes from. */
@@ -134,6 +157,14 @@ public record ReviewSummary(
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
   }
 
+  /** Returns what follows its name if its dates were not recorded as they happened. */
+  public String originNote() {
+    if (imported()) {
+      return " (imported)";
+    }
+    return route.addedUnderWay() ? " (added while under way)" : "";
+  }
+
   public boolean countsAsReview() {
     return kind == Kind.REVIEW || kind == Kind.IMPORTED;
   }
@@ -177,7 +208,8 @@ public record ReviewSummary(
         recommendations,
         actions,
         furtherSubjects,
-        conduct);
+        conduct,
+        route);
   }
 
   public ReviewSummary withActions(List<ActionSummary> others) {
@@ -199,7 +231,8 @@ public record ReviewSummary(
         recommendations,
         others,
         furtherSubjects,
-        conduct);
+        conduct,
+        route);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -232,6 +265,7 @@ public record ReviewSummary(
             recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             furtherSubjects,
-            conduct.map(figures -> figures.asAt(day))));
+            conduct.map(figures -> figures.asAt(day)),
+            route.asAt(day)));
   }
 }

@@ -8,9 +8,11 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -24,7 +26,7 @@ import org.candour.engine.summary.CaseSummary;
 /** The SQL implementation of {@link SummaryRepository}. */
 public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
   /** Raise this when a summary's components or meaning change, so that stored ones are rebuilt. */
-  private static final int FORMAT = 6;
+  private static final int FORMAT = 7;
 
   private static final String VALID =
       "s.partnership = c.partnership and s.subject = c.id and s.case_tag = c.tag"
@@ -55,6 +57,21 @@ public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public List<CaseAndSummary> withActionsDueBefore(PartnershipId partnership, LocalDate day) {
+    return sql.query(
+        "select c.*, s.content as summary from review_case c left join case_summary s on "
+            + VALID
+            + " where c.partnership = ? and c.id in (select case_id from case_action where partnership = ? and "
+            + SqlActionRepository.OPEN
+            + " and last_day < ?) order by c.id",
+        row ->
+            new CaseAndSummary(
+                SqlCaseRepository.row(row),
+                Optional.ofNullable(row.getBytes("summary")).map(SqlSummaryRepository::parse)),
+        List.of(partnership.value(), partnership.value(), day));
   }
 
   @Override

@@ -1,5 +1,8 @@
 package org.candour.application.reporting.figures;
 
+import java.util.List;
+import java.util.Locale;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 
 /**
@@ -59,6 +62,23 @@ public enum Measure {
   public static final String HIDDEN_WHILE_BLIND =
       "Figures about outcomes are hidden until you have revealed every case in your blind sample.";
 
+  /** The measures that a board's pages and papers list. The rest are for scrutiny. */
+  public static final List<Measure> FOR_THE_BOARD =
+      List.of(
+          REFERRALS,
+          DECISIONS,
+          ON_TIME,
+          LATE,
+          CLOSED,
+          OPEN,
+          REVIEWS_UNDER_WAY,
+          REVIEWS_CONCLUDED,
+          REVIEWS_PUBLISHED,
+          ACTIONS_COMPLETED,
+          ACTIONS_OPEN,
+          ACTIONS_OVERDUE,
+          IMPACT_CHECKED);
+
   private final String label;
   private final String definition;
 
@@ -82,6 +102,20 @@ public enum Measure {
 
   public String label() {
     return label;
+  }
+
+  /** Returns a label that can stand among those of every other measure. */
+  public String fullLabel() {
+    return switch (this) {
+      case CLOSED, OPEN, ON_TIME, LATE -> "Referrals " + Sentence.uncapitalise(label);
+      case ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+          "Actions " + Sentence.uncapitalise(label);
+      default -> label;
+    };
+  }
+
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   public String definition() {

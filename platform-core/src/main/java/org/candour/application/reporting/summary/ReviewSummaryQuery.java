@@ -14,6 +14,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -53,11 +54,52 @@ public record ReviewSummaryQuery(RequestContext request) {
             .anyMatch(caseFile -> Engine.access(caseFile).blind().containsKey(request.person()));
   }
 
+  /** Returns enough to count any period since a day, without working out who may open what. */
+  public ReviewSummaries readToCount(LocalDate since) {
+    return toCount(cases(), history().activeSince(request.partnership(), since));
+  }
+
+  /** Returns enough to count the actions that are overdue today, however many cases there are. */
+  public ReviewSummaries readToCountOverdueActions() {
+    LocalDate today = LondonTime.dayOf(request.now());
+    Map<String, CaseSummary> cases = new HashMap<>();
+    List<CaseRow> outdated = new ArrayList<>();
+    for (SummaryRepository.CaseAndSummary found :
+        repository().withActionsDueBefore(request.partnership(), today)) {
+      found
+          .summary()
+          .ifPresentOrElse(
+              summary -> cases.put(found.inCase().id(), summary),
+              () -> outdated.add(found.inCase()));
+    }
+    cases.putAll(projector().rebuild(outdated));
+    return toCount(cases, history().withActionsDueBefore(request.partnership(), today));
+  }
+
+  private ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
+    return new ReviewSummaries(
+        LondonTime.dayOf(request.now()),
+        rows(cases, imported),
+        row -> ReviewSummaries.Access.COUNTED);
+  }
+
   private ReviewSummaries read(List<PastReview> imported) {
+    Map<String, CaseSummary> cases = cases();
+    return new ReviewSummaries(
+        LondonTime.dayOf(request.now()), rows(cases, imported), access(cases, imported));
+  }
+
+  private Map<String, CaseSummary> cases() {
     Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
-    cases.putAll(
-        new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
-            .rebuild("", Integer.MAX_VALUE));
+    cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
+    return cases;
+  }
+
+  private SummaryProjector projector() {
+    return new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now());
+  }
+
+  private List<ReviewSummary> rows(Map<String, CaseSummary> cases, List<PastReview> imported) {
     List<ReviewSummary> rows = new ArrayList<>();
     cases.values().forEach(summary -> rows.addAll(summary.reviews()));
     PastReviewSummariser past = new PastReviewSummariser(request.data());
@@ -66,8 +108,7 @@ public record ReviewSummaryQuery(RequestContext request) {
         imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
     rows.replaceAll(tracked::remainder);
     rows.addAll(pastRows);
-
-    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases, imported));
+    return rows;
   }
 
   private Function<ReviewSummary, ReviewSummaries.Access> access(
