@@ -24,6 +24,8 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.database.TestDatabase;
 import org.candour.document.pdf.PlainPassages;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -39,7 +41,9 @@ import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.retention.RetentionStatus;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,18 +59,37 @@ class AuditReportTest {
   private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
   private static final TenantUser MK = user("mk-together", "grace-adeyemi");
 
-  private static DemoFixture demo;
-  private static AuditReportService reports;
+  private static InstallationFixture original;
+  private DemoFixture demo;
+  private AuditReportService reports;
 
   @BeforeAll
-  static void start() throws Exception {
-    demo = DemoFixture.copyOf("dudley", "mk-together");
+  static void seed() throws Exception {
+    original = InstallationFixture.create();
+    DemoFixture seeding = new DemoFixture(original, DemoFixture.START.minusSeconds(600));
+    assertThat(
+            DemoPeopleFixture.open(
+                    original, seeding.casework, seeding.clock, "dudley", "mk-together")
+                .addAudits())
+        .isEmpty();
+  }
+
+  @BeforeEach
+  void copy() throws Exception {
+    TestDatabase database = TestDatabase.migrated();
+    database.copyFrom(original.database(), List.of("dudley", "mk-together"));
+    demo = new DemoFixture(InstallationFixture.on(database), DemoFixture.START);
     reports = demo.casework.auditReports();
+  }
+
+  @AfterEach
+  void closeCopy() {
+    demo.close();
   }
 
   @AfterAll
   static void stop() {
-    demo.close();
+    original.close();
   }
 
   @Test
@@ -136,21 +159,19 @@ class AuditReportTest {
   }
 
   @Test
-  void a_section_is_checked_for_names_and_never_overwrites_a_colleague() throws Exception {
-    try (DemoFixture own = DemoFixture.copyOf("dudley")) {
-      AuditReportService service = own.casework.auditReports();
-      assertThat(
-              refusal(
-                  service.save(
-                      DUDLEY, NEGLECT, section("summary", "Leah Sandford was missed."), NOW)))
-          .contains("“Leah Sandford”");
-      assertThat(refusal(service.save(DUDLEY, NEGLECT, section("appendix", "Words."), NOW)))
-          .contains("no such section");
-      done(service.save(user("dudley", "malik-rowe"), NEGLECT, section("summary", "First."), NOW));
-      assertThat(service.save(DUDLEY, NEGLECT, section("summary", "Second."), NOW))
-          .isInstanceOf(Outcome.Changed.class);
-      assertThat(service.view(user("dudley", "peter-lowe"), NEGLECT)).isEmpty();
-    }
+  void a_section_is_checked_for_names_and_never_overwrites_a_colleague() {
+
+    assertThat(
+            refusal(
+                reports.save(
+                    DUDLEY, NEGLECT, section("summary", "Leah Sandford was missed."), NOW)))
+        .contains("“Leah Sandford”");
+    assertThat(refusal(reports.save(DUDLEY, NEGLECT, section("appendix", "Words."), NOW)))
+        .contains("no such section");
+    done(reports.save(user("dudley", "malik-rowe"), NEGLECT, section("summary", "First."), NOW));
+    assertThat(reports.save(DUDLEY, NEGLECT, section("summary", "Second."), NOW))
+        .isInstanceOf(Outcome.Changed.class);
+    assertThat(reports.view(user("dudley", "peter-lowe"), NEGLECT)).isEmpty();
   }
 
   @Test
@@ -192,31 +213,26 @@ class AuditReportTest {
   }
 
   @Test
-  void a_member_whose_agency_owes_its_forms_reads_nothing_of_the_draft() throws Exception {
-    try (DemoFixture own = DemoFixture.copyOf("dudley")) {
-      TenantUser member = user("dudley", "tessa-crane");
-      CaseService cases = own.casework.cases();
-      done(cases.execute(DUDLEY, NEGLECT, step("learning-event"), NOW));
-      done(
-          own.casework
-              .auditReports()
-              .save(DUDLEY, NEGLECT, section("summary", "A quotation."), NOW));
-      assertThat(own.casework.auditReports().view(member, NEGLECT)).isPresent();
+  void a_member_whose_agency_owes_its_forms_reads_nothing_of_the_draft() {
+    TenantUser member = user("dudley", "tessa-crane");
+    CaseService cases = demo.casework.cases();
+    done(cases.execute(DUDLEY, NEGLECT, step("learning-event"), NOW));
+    done(reports.save(DUDLEY, NEGLECT, section("summary", "A quotation."), NOW));
+    assertThat(reports.view(member, NEGLECT)).isPresent();
 
-      done(
-          cases.execute(
-              DUDLEY,
-              NEGLECT,
-              new AgencyCommand.NameAgencies(REVIEW, Set.of("dudley-council")),
-              NOW));
+    done(
+        cases.execute(
+            DUDLEY,
+            NEGLECT,
+            new AgencyCommand.NameAgencies(REVIEW, Set.of("dudley-council")),
+            NOW));
 
-      assertThat(own.casework.auditReports().paper(member, NEGLECT)).isEmpty();
-      assertThat(cases.view(member, NEGLECT).orElseThrow().history())
-          .noneMatch(entry -> entry.event() instanceof ReportEvent);
-    }
+    assertThat(reports.paper(member, NEGLECT)).isEmpty();
+    assertThat(cases.view(member, NEGLECT).orElseThrow().history())
+        .noneMatch(entry -> entry.event() instanceof ReportEvent);
   }
 
-  private static void decide(String option) {
+  private void decide(String option) {
     CommandOptions reported =
         NOW.reportedAt(new AtInstant(demo.clock.instant()))
             .withVersionTag(matter(MK, SECTION_11).tag());
@@ -230,7 +246,7 @@ class AuditReportTest {
                 reported));
   }
 
-  private static void find(TenantUser by, String audit, String text, boolean good) {
+  private void find(TenantUser by, String audit, String text, boolean good) {
     done(
         demo.casework
             .learning()
@@ -242,41 +258,41 @@ class AuditReportTest {
                 NOW));
   }
 
-  private static CaseCommand step(String id) {
+  private CaseCommand step(String id) {
     return new ProgressCommand.DoStep(REVIEW, id, Optional.empty(), Optional.empty(), Map.of());
   }
 
-  private static void doStep(TenantUser by, String audit, String id) {
+  private void doStep(TenantUser by, String audit, String id) {
     execute(by, audit, step(id));
   }
 
-  private static void execute(TenantUser by, String audit, CaseCommand command) {
+  private void execute(TenantUser by, String audit, CaseCommand command) {
     done(demo.casework.cases().execute(by, audit, command, NOW));
   }
 
-  private static ReportCommand.SaveReportSection section(String id, String text) {
+  private ReportCommand.SaveReportSection section(String id, String text) {
     return new ReportCommand.SaveReportSection(REVIEW, id, Optional.of(text), 0);
   }
 
-  private static Outcome<AuditReport> save(TenantUser by, String audit, String id, String text) {
+  private Outcome<AuditReport> save(TenantUser by, String audit, String id, String text) {
     return reports.save(by, audit, section(id, text), NOW);
   }
 
-  private static Outcome<AuditReport> send(TenantUser by, String audit) {
+  private Outcome<AuditReport> send(TenantUser by, String audit) {
     return reports.send(by, audit, demo.attachments, NOW);
   }
 
-  private static String text(TenantUser reader, String audit) {
+  private String text(TenantUser reader, String audit) {
     return reports.paper(reader, audit).orElseThrow().passages().stream()
         .flatMap(PlainPassages::texts)
         .collect(Collectors.joining("|"));
   }
 
-  private static CaseView matter(TenantUser reader, String audit) {
+  private CaseView matter(TenantUser reader, String audit) {
     return demo.casework.cases().view(reader, audit).orElseThrow();
   }
 
-  private static StepStatus.State state(TenantUser reader, String audit, String step) {
+  private StepStatus.State state(TenantUser reader, String audit, String step) {
     return matter(reader, audit)
         .assessment()
         .matter()
@@ -286,17 +302,17 @@ class AuditReportTest {
         .state();
   }
 
-  private static List<JournalEntry> versions(TenantUser reader, String audit) {
+  private List<JournalEntry> versions(TenantUser reader, String audit) {
     return matter(reader, audit).history().stream()
         .filter(entry -> entry.event() instanceof FileEvent.FileAttached)
         .toList();
   }
 
-  private static void done(Outcome<?> outcome) {
+  private void done(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
   }
 
-  private static String refusal(Outcome<?> outcome) {
+  private String refusal(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     return ((Outcome.Refused<?>) outcome)
         .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));

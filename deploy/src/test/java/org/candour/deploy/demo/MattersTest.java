@@ -1,5 +1,8 @@
 package org.candour.deploy.demo;
 
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.application.reviews.reports.PaperDispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -261,6 +264,9 @@ class MattersTest {
                     Map.of("self-assessment", text())),
                 NOW.with(Strictness.LENIENT)));
     assertThat(isOwed("section-11")).isTrue();
+PaperDispatch report = new PaperDispatch(new GeneratedPaper("Report", "", List.of()), audit, new ReviewStepKey(REVIEW, "audit-report"), "audit-report-document", true);
+assertThat(report.attach(MANAGER, demo.attachments, NOW)).isEmpty();
+assertThat(report.complete(MANAGER, casework.cases(), Map.of(), NOW)).isEmpty();
 
     String meeting =
         done(casework

@@ -96,11 +96,13 @@ final class ReportHtml {
     text("p", " class=\"name\"", letterhead.organisation());
   }
 
-  /** Writes each block in a group with the headings and captions that introduce it. */
+  /** Groups each block with what introduces it. A short chapter is one group. */
   private void body() {
     int from = 0;
     for (int last = 0; last < blocks.size(); last++) {
-      if (!blocks.get(last).keepWithNext()) {
+      boolean chapterGoesOn = last + 1 < blocks.size() && !isChapter(last + 1);
+boolean shortChapter = isChapter(from) && from > 0 && !startsLongChapter(from);
+if (!blocks.get(last).keepWithNext() && !(shortChapter && chapterGoesOn)) {
         out.append("<div class=\"").append(blocks.get(last).isShort() ? "whole" : "long");
         out.append(startsLongChapter(from) ? " opening\">" : "\">");
         blocks.subList(from, last + 1).forEach(this::block);
@@ -110,8 +112,9 @@ final class ReportHtml {
     }
   }
 
-  private boolean startsLongChapter(int index) {
-    return blocks.get(index).passage() instanceof Passage.Chapter
+  private boolean isChapter(int index) { return blocks.get(index).passage() instanceof Passage.Chapter; }
+
+private boolean startsLongChapter(int index) { return isChapter(index)
         && PrintSize.of(
                     blocks.stream()
                         .skip(index + 1L)
