@@ -1,8 +1,5 @@
 package org.candour.deploy.demo;
 
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.domain.journal.ReviewStepKey;
-import org.candour.application.reviews.reports.PaperDispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -30,13 +27,16 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.application.work.worklist.ChangeCursor;
+import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -264,9 +264,15 @@ class MattersTest {
                     Map.of("self-assessment", text())),
                 NOW.with(Strictness.LENIENT)));
     assertThat(isOwed("section-11")).isTrue();
-PaperDispatch report = new PaperDispatch(new GeneratedPaper("Report", "", List.of()), audit, new ReviewStepKey(REVIEW, "audit-report"), "audit-report-document", true);
-assertThat(report.attach(MANAGER, demo.attachments, NOW)).isEmpty();
-assertThat(report.complete(MANAGER, casework.cases(), Map.of(), NOW)).isEmpty();
+    PaperDispatch report =
+        new PaperDispatch(
+            new GeneratedPaper("Report", "", List.of()),
+            audit,
+            new ReviewStepKey(REVIEW, "audit-report"),
+            "audit-report-document",
+            true);
+    assertThat(report.attach(MANAGER, demo.attachments, NOW)).isEmpty();
+    assertThat(report.complete(MANAGER, casework.cases(), Map.of(), NOW)).isEmpty();
 
     String meeting =
         done(casework

@@ -25,7 +25,9 @@ public record CoverSizes(int name, int title, int strapline, int foot) {
     if (length <= 16) {
       return 48;
     }
-    if (length <= 30) { return 40; }
-return length <= 48 ? 32 : 20;
+    if (length <= 30) {
+      return 40;
+    }
+    return length <= 48 ? 32 : 20;
   }
 }

@@ -15,7 +15,7 @@ public record ReportBlock(
     String id, Passage passage, int level, String number, boolean keepWithNext) {
   private static final int SHORT_TEXT = 1_200;
   private static final int SHORT_TABLE = 450;
-private static final int SHORT_LIST = 10;
+  private static final int SHORT_LIST = 10;
 
   static List<ReportBlock> of(List<Passage> all) {
     boolean numbered =
@@ -93,7 +93,8 @@ private static final int SHORT_LIST = 10;
 
   private static boolean isShort(Passage passage) {
     PrintSize size = PrintSize.of(List.of(passage));
-    return size.characters() <= (size.rows() > 0 ? SHORT_TABLE : SHORT_TEXT) && size.rows() <= SHORT_LIST;
+    return size.characters() <= (size.rows() > 0 ? SHORT_TABLE : SHORT_TEXT)
+        && size.rows() <= SHORT_LIST;
   }
 
   /** The text of a chapter or heading, without its number. Empty for other kinds. */

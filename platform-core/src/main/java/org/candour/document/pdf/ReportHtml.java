@@ -101,8 +101,8 @@ final class ReportHtml {
     int from = 0;
     for (int last = 0; last < blocks.size(); last++) {
       boolean chapterGoesOn = last + 1 < blocks.size() && !isChapter(last + 1);
-boolean shortChapter = isChapter(from) && from > 0 && !startsLongChapter(from);
-if (!blocks.get(last).keepWithNext() && !(shortChapter && chapterGoesOn)) {
+      boolean shortChapter = isChapter(from) && from > 0 && !startsLongChapter(from);
+      if (!blocks.get(last).keepWithNext() && !(shortChapter && chapterGoesOn)) {
         out.append("<div class=\"").append(blocks.get(last).isShort() ? "whole" : "long");
         out.append(startsLongChapter(from) ? " opening\">" : "\">");
         blocks.subList(from, last + 1).forEach(this::block);
@@ -112,9 +112,12 @@ if (!blocks.get(last).keepWithNext() && !(shortChapter && chapterGoesOn)) {
     }
   }
 
-  private boolean isChapter(int index) { return blocks.get(index).passage() instanceof Passage.Chapter; }
+  private boolean isChapter(int index) {
+    return blocks.get(index).passage() instanceof Passage.Chapter;
+  }
 
-private boolean startsLongChapter(int index) { return isChapter(index)
+  private boolean startsLongChapter(int index) {
+    return isChapter(index)
         && PrintSize.of(
                     blocks.stream()
                         .skip(index + 1L)

@@ -1,7 +1,5 @@
 package org.candour.web.assurance.audit;
 
-import org.candour.application.assurance.audit.AuditReport;
-import org.candour.web.assurance.audit.AuditReportPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
@@ -23,6 +21,7 @@ import java.util.stream.IntStream;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.candour.application.Casework;
 import org.candour.application.assurance.audit.AuditFormView;
+import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.AuditCommand.AnswerAudit;
@@ -551,22 +550,31 @@ class AuditTest {
   }
 
   @Test
-void the_report_shows_the_grid_and_its_editor_offers_answers_to_quote() {
-String audit = sentToSchoolsAndPolice();
-done(execute(SCHOOLS, audit, new AnswerAudit("education", FIRST, List.of(given("overall", "Good", "Prompt <action>.")), true, true)));
-AuditReport report = casework.auditReports().view(UNIT, audit).orElseThrow();
-AuditReportPage page = AuditReportPage.of(report, "analysis");
+  void the_report_shows_the_grid_and_its_editor_offers_answers_to_quote() {
+    String audit = sentToSchoolsAndPolice();
+    done(
+        execute(
+            SCHOOLS,
+            audit,
+            new AnswerAudit(
+                "education",
+                FIRST,
+                List.of(given("overall", "Good", "Prompt <action>.")),
+                true,
+                true)));
+    AuditReport report = casework.auditReports().view(UNIT, audit).orElseThrow();
+    AuditReportPage page = AuditReportPage.of(report, "analysis");
 
-Document whole = render("report", report.view(), page);
-assertThat(whole.select(".cd-passage__figures").text()).startsWith("1 of 2 audit forms");
-assertThat(whole.select(".cd-passage__bars tr:has(.f-navy)").text()).isEqualTo("Good 1");
-assertThat(whole.select(".cd-passage__total .cd-passage__number").text()).isEqualTo("0 1 0 0");
-Document editor = render("editor", report.view(), page);
-assertThat(editor.select(".cd-editor__sources").text()).contains("Prompt <action>.");
-assertThat(editor.select(".cd-editor__send").text()).contains("Add at least one finding");
-}
+    Document whole = render("report", report.view(), page);
+    assertThat(whole.select(".cd-passage__figures").text()).startsWith("1 of 2 audit forms");
+    assertThat(whole.select(".cd-passage__bars tr:has(.f-navy)").text()).isEqualTo("Good 1");
+    assertThat(whole.select(".cd-passage__total .cd-passage__number").text()).isEqualTo("0 1 0 0");
+    Document editor = render("editor", report.view(), page);
+    assertThat(editor.select(".cd-editor__sources").text()).contains("Prompt <action>.");
+    assertThat(editor.select(".cd-editor__send").text()).contains("Add at least one finding");
+  }
 
-@Test
+  @Test
   void a_subject_can_be_erased() {
     String audit = sentToSchoolsAndPolice();
     JournalEntry added =

@@ -23,6 +23,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.AuditFields;
+import org.candour.engine.challenges.VisibleChallenge;
 
 /**
  * An audit's report. It follows the record until it is sent, and again if it is sent back.
@@ -105,6 +106,15 @@ public record AuditReport(
                       + " or the business unit can send this report."));
     }
     List<Reason> reasons = new ArrayList<>(step.waitsFor());
+    if (view.caseView().challenges().stream()
+        .map(VisibleChallenge::challenge)
+        .anyMatch(
+            challenge ->
+                challenge.isOpen() && challenge.concerns(view.review().review(), step.step()))) {
+      reasons.add(
+          Reason.integrity(
+              "challenge", "Answer the scrutineer’s challenge before you send the report."));
+    }
     for (Section section : sections) {
       section.gaps().stream()
           .filter(SectionGap::blocking)

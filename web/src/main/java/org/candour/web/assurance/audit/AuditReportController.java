@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
@@ -23,6 +24,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.challenges.ChallengeAnswerForm;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class AuditReportController extends AbstractController {
   @Inject AuditReportService auditReportService;
+  @Inject CaseService caseService;
   @Inject AttachmentService attachments;
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
@@ -69,6 +72,9 @@ public class AuditReportController extends AbstractController {
   public Response write(@PathParam("section") String id, FormData data) {
     AuditReport report = open();
     require(report.section(id).isPresent());
+    if (SectionFlow.hasAnswer(data)) {
+      return answerChallenge(report, id, data);
+    }
     return editor(id, null).submit(report, data, saver(report, id));
   }
 
@@ -80,12 +86,25 @@ public class AuditReportController extends AbstractController {
     AuditReport report = open();
     String id = data.text("section");
     require(report.section(id).isPresent());
+    if (SectionFlow.hasAnswer(data)) {
+      return answerChallenge(report, id, data);
+    }
     SectionFlow<AuditReport> editor = editor(id, null);
     return editor.submit(
         report,
         data,
         saver(report, id),
         (saved, form) -> dispatch(editor.form(saved), saved, form));
+  }
+
+  private Response answerChallenge(AuditReport report, String id, FormData data) {
+    return editor(id, null)
+        .answer(
+            report,
+            data,
+            saver(report, id),
+            new ChallengeAnswerForm(caseService, user(), reference),
+            this::open);
   }
 
   private Response dispatch(FormFlow flow, AuditReport report, FormData data) {

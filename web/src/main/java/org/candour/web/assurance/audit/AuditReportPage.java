@@ -14,6 +14,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.SectionEditor;
 
@@ -74,7 +75,9 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
             "actions",
             base + "/actions",
             "upload",
-            base + step + "?manual=true"));
+            base + step + "?manual=true"),
+        ChallengeList.atStep(
+            matter, report.view().review().review(), report.template().step().id()));
   }
 
   private static boolean isAboutFindings(String id) {
