@@ -2,21 +2,24 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
@@ -24,9 +27,13 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.MeetingService;
+import org.candour.application.meetings.MeetingView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.document.pdf.PlainPassages;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
@@ -232,18 +239,45 @@ class AuditReportTest {
         .noneMatch(entry -> entry.event() instanceof ReportEvent);
   }
 
+  /** The report reaches the group's next agenda by itself. */
   private void decide(String option) {
-    CommandOptions reported =
-        NOW.reportedAt(new AtInstant(demo.clock.instant()))
-            .withVersionTag(matter(MK, SECTION_11).tag());
-    done(
-        demo.casework
-            .cases()
-            .execute(
+    MeetingService meetings = demo.casework.meetings();
+    String meeting =
+        done(meetings.call(
                 MK,
-                SECTION_11,
-                new DecisionCommand.Decide(REVIEW, "audit-findings", option, Map.of()),
-                reported));
+                "delivery",
+                new AtInstant(demo.clock.instant().plusSeconds(1)),
+                MeetingMode.IN_ROOM,
+                NOW))
+            .status()
+            .meeting();
+    demo.advance(Duration.ofSeconds(2));
+    Stream.of("leon-baptiste", "amara-quinn", "dev-sandhu")
+        .map(
+            member ->
+                new AttendanceCommand.Arrive(
+                    new PersonId(member),
+                    AttendanceClass.MEMBER,
+                    MeetingMode.IN_ROOM,
+                    Optional.empty()))
+        .forEach(arrival -> done(meetings.execute(MK, "delivery", meeting, arrival, NOW)));
+    MeetingView held =
+        done(
+            meetings.execute(
+                MK,
+                "delivery",
+                meeting,
+                new AttendanceCommand.TakeChair(new PersonId("leon-baptiste")),
+                NOW));
+    done(
+        meetings.execute(
+            MK,
+            "delivery",
+            meeting,
+            new AgendaCommand.DecideItem(
+                held.status().items().get(0).item(), option, Map.of(), List.of(), Optional.empty()),
+            NOW));
+    demo.advance(Duration.ofDays(1));
   }
 
   private void find(TenantUser by, String audit, String text, boolean good) {
@@ -308,8 +342,9 @@ class AuditReportTest {
         .toList();
   }
 
-  private void done(Outcome<?> outcome) {
+  private static <T> T done(Outcome<T> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    return ((Outcome.Done<T>) outcome).result();
   }
 
   private String refusal(Outcome<?> outcome) {
