@@ -76,7 +76,8 @@ record DiscoveredRoutes(List<Route> all) {
             .filter(QueryParam.class::isInstance)
             .map(QueryParam.class::cast);
     Stream<QueryParam> ofFields =
-        Arrays.stream(type.getDeclaredFields())
+        Stream.of(type, type.getSuperclass())
+            .flatMap(part -> Arrays.stream(part.getDeclaredFields()))
             .flatMap(f -> Stream.ofNullable(f.getAnnotation(QueryParam.class)));
     return Stream.concat(ofMethod, ofFields).map(QueryParam::value).distinct().toList();
   }

@@ -39,7 +39,7 @@ class ScrutineerIT extends AbstractUserStory {
     job("Compare partnerships");
     imran.goesTo("Compare");
 
-    imran.reads("The commonest concern is");
+    imran.reads("The commonest concern");
     job("");
     imran.readsNothingOf("Dudley");
     imran.follows("MK Together");

@@ -373,7 +373,7 @@ record ComparisonCharts(Comparison comparison) {
 
   /** Only concerns that were found have a column. */
   Chart concerns() {
-    String name = "Concerns";
+    String name = "Concerns in live cases";
     String note = "Imported history does not record concerns.";
     List<Measure> found =
         Stream.of(Concern.values()).map(Measure::of).filter(measure -> !hasNo(measure)).toList();
@@ -383,7 +383,7 @@ record ComparisonCharts(Comparison comparison) {
             commonest ->
                 chart(
                     name,
-                    "The commonest concern is "
+                    "The commonest concern in live cases is "
                         + Sentence.uncapitalise(commonest.label())
                         + ", in "
                         + Plural.count(comparison.total(commonest), "referral"),

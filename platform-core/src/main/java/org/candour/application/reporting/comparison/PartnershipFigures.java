@@ -86,6 +86,11 @@ public record PartnershipFigures(
     return types;
   }
 
+  /** A chair who audits sees the figures, but not the partnership's other scrutiny pages. */
+  public boolean canOpenScrutinyPages() {
+    return caller.scrutineer() || caller.inBusinessUnit();
+  }
+
   public boolean shows(Measure measure) {
     return !(blind && measure.revealsOutcome());
   }

@@ -13,7 +13,7 @@ import org.candour.domain.pathway.ReviewType;
 /**
  * The categories under which a type of review is compared: its own concept, and any statutory
  * review that it decides on. One partnership decides on an adult review within that review, and
- * another in a rapid review.
+ * another in an earlier one.
  */
 final class ReviewCategories {
 

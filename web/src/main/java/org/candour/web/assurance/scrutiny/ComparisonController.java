@@ -7,24 +7,20 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.reporting.comparison.Comparison;
-import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
-import org.candour.web.reporting.comparison.ComparisonFilter;
+import org.candour.web.reporting.comparison.AbstractComparisonController;
 import org.candour.web.reporting.comparison.ComparisonPage;
 import org.jspecify.annotations.Nullable;
 
@@ -32,33 +28,28 @@ import org.jspecify.annotations.Nullable;
 @Path("scrutiny")
 @Controller
 @RequestScoped
-public class ComparisonController extends AbstractController {
+public class ComparisonController extends AbstractComparisonController {
 
-  @Inject ComparisonService comparisonService;
   @Inject ScrutinyAuditService scrutinyAuditService;
 
   @Inject PageClock clock;
 
   @GET
   @RateLimited(RateLimit.COMPARISON)
-  public Response compare(@Context UriInfo uri) {
+  public Response compare() {
     return PageResponses.show(
         "scrutiny/comparison.vm",
         WorkspaceUrls.page(ScrutineerMenu.COMPARE, "Compare partnerships"),
-        ComparisonPage.of(
-            comparisonService
-                .compare(account(), ComparisonFilter.choice(uri))
-                .orElseThrow(NotFoundException::new)));
+        ComparisonPage.of(ofAllPartnerships()));
   }
 
   @GET
   @Path("concerns")
-  public Response concerns(@Context UriInfo uri) {
+  public Response concerns() {
     if (!comparisonService.isScrutineer(account())) {
       throw new NotFoundException();
     }
-    return PageResponses.redirectTo(
-        ScrutineerMenu.COMPARE + ComparisonFilter.queryOf(uri) + "#concerns");
+    return PageResponses.redirectTo(ScrutineerMenu.COMPARE + chosenQuery() + "#concerns");
   }
 
   @GET

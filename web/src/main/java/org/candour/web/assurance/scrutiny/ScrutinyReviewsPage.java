@@ -47,9 +47,7 @@ public record ScrutinyReviewsPage(
     List<Row> rows = figures.listed(measure).stream().map(row -> row(figures, row)).toList();
     int unlisted = figures.count(measure) - rows.size();
     return new ScrutinyReviewsPage(
-        caller.scrutineer() || caller.inBusinessUnit()
-            ? ScrutinyUrls.tabs(caller, address)
-            : List.of(),
+        figures.canOpenScrutinyPages() ? ScrutinyUrls.tabs(caller, address) : List.of(),
         address,
         filter,
         Stream.of(Measure.values())

@@ -1,11 +1,9 @@
 package org.candour.web.reporting.comparison;
 
-import jakarta.ws.rs.core.UriInfo;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.Comparison;
@@ -13,7 +11,6 @@ import org.candour.application.reporting.comparison.Years;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.web.common.form.Question;
 
 /**
@@ -27,30 +24,7 @@ public record ComparisonFilter(
     List<Question.Pick> counts,
     String query) {
 
-  public static Comparison.Choice choice(UriInfo uri) {
-    return new Comparison.Choice(
-        parameter(uri, "year").or(() -> parameter(uri, "received")).orElse(""),
-        parameter(uri, "years").orElse(""),
-        parameter(uri, "type").orElse(Comparison.ALL_TYPES));
-  }
-
-  /** Returns the measure whose rows are listed. Older links name a concern in {@code show}. */
-  public static Measure measure(UriInfo uri) {
-    String measure = parameter(uri, "measure").orElse("");
-    String concern = parameter(uri, "show").orElse("");
-    return Stream.concat(
-            Stream.of(Measure.values()).filter(each -> code(each).equals(measure)),
-            Stream.of(Concern.values()).filter(each -> code(each).equals(concern)).map(Measure::of))
-        .findFirst()
-        .orElse(Measure.REFERRALS);
-  }
-
-  /** Returns the request's choice as a query string, for a redirect. */
-  public static String queryOf(UriInfo uri) {
-    return queryOf(choice(uri));
-  }
-
-  private static String queryOf(Comparison.Choice choice) {
+  static String queryOf(Comparison.Choice choice) {
     return "?type="
         + encode(choice.type())
         + "&year="
@@ -69,10 +43,6 @@ public record ComparisonFilter(
 
   private static String encode(String value) {
     return URLEncoder.encode(value, StandardCharsets.UTF_8);
-  }
-
-  private static Optional<String> parameter(UriInfo uri, String name) {
-    return Optional.ofNullable(uri.getQueryParameters().getFirst(name));
   }
 
   public static ComparisonFilter of(Comparison comparison) {

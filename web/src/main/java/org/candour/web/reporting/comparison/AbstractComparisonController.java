@@ -1,0 +1,83 @@
+package org.candour.web.reporting.comparison;
+
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.QueryParam;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.ComparisonService;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
+import org.candour.web.common.AbstractController;
+
+/**
+ * Reads the query parameters that the comparison shares with its lists and downloads. A choice that
+ * is not offered gives the default, which the result names.
+ */
+public abstract class AbstractComparisonController extends AbstractController {
+  @Inject protected ComparisonService comparisonService;
+
+  @QueryParam("type")
+  @DefaultValue(Comparison.ALL_TYPES)
+  String type = "";
+
+  @QueryParam("year")
+  @DefaultValue("")
+  String year = "";
+
+  @QueryParam("years")
+  @DefaultValue("")
+  String years = "";
+
+  @QueryParam("measure")
+  @DefaultValue("")
+  String measure = "";
+
+  /** The year, in older links. */
+  @QueryParam("received")
+  @DefaultValue("")
+  String received = "";
+
+  /** A concern, in older links. */
+  @QueryParam("show")
+  @DefaultValue("")
+  String show = "";
+
+  protected Comparison ofAllPartnerships() {
+    return find(choice -> comparisonService.compare(account(), choice));
+  }
+
+  protected Comparison ofThisPartnership() {
+    return find(choice -> comparisonService.compare(caller().user(), choice));
+  }
+
+  private Comparison find(Function<Comparison.Choice, Optional<Comparison>> compare) {
+    return compare
+        .apply(choice())
+        .or(() -> compare.apply(Comparison.Choice.of(Comparison.ALL_TYPES)))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private Comparison.Choice choice() {
+    return new Comparison.Choice(year.isEmpty() ? received : year, years, type);
+  }
+
+  /** Returns the choice as a query string, for a redirect. */
+  protected String chosenQuery() {
+    return ComparisonFilter.queryOf(choice());
+  }
+
+  /** Returns the measure whose rows are listed. */
+  protected Measure chosenMeasure() {
+    return Stream.concat(
+            Stream.of(Measure.values()).filter(each -> ComparisonFilter.code(each).equals(measure)),
+            Stream.of(Concern.values())
+                .filter(each -> ComparisonFilter.code(each).equals(show))
+                .map(Measure::of))
+        .findFirst()
+        .orElse(Measure.REFERRALS);
+  }
+}
