@@ -33,6 +33,9 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.deploy.PreviousRelease;
 import org.candour.domain.body.MeetingMode;
@@ -49,6 +52,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.cases.TaskLinks;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,6 +129,46 @@ class ReviewUnderWayTest {
         .extracting(task -> task.task().step())
         .contains("terms-drafted")
         .doesNotContain("agency-facts", "decision", "outcome-sent");
+  }
+
+  @Test
+  void is_under_way_on_the_overview_until_its_decision_is_withdrawn() {
+    int before = count(Measure.REVIEWS_UNDER_WAY);
+    CaseView added = done(add(command("Noor Field", NOTIFIED, DECIDED)));
+
+    assertThat(count(Measure.REVIEWS_UNDER_WAY)).isEqualTo(before + 1);
+    assertThat(overview().topics().liveReviews().rows())
+        .filteredOn(row -> row.contains(added.reference()))
+        .singleElement()
+        .asString()
+        .contains("(added while under way)", "15 March 2027");
+
+    execute(
+        added,
+        new CorrectionCommand.Correct(
+            status(added, "decision").sequence().orElseThrow(), CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+    assertThat(count(Measure.REVIEWS_UNDER_WAY)).isEqualTo(before);
+  }
+
+  @Test
+  void is_counted_after_an_erasure_but_not_once_it_is_set_aside() {
+    List<Total> without = overview().totals();
+    CaseView added = done(add(command("Eli Marsh", NOTIFIED, DECIDED, SENT)));
+    List<Total> with = overview().totals();
+
+    execute(
+        added,
+        new ErasureCommand.Erase(
+            added.history().stream()
+                .flatMap(entry -> RetentionStatus.personal(entry).stream())
+                .filter(value -> value.field().equals("person-name"))
+                .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
+                .toList(),
+            "Recorded in error."));
+    assertThat(overview().totals()).isEqualTo(with).isNotEqualTo(without);
+
+    execute(added, new ReviewCommand.SetAside(Optional.empty(), "A duplicate."));
+    assertThat(overview().totals()).isEqualTo(without);
   }
 
   @Test
@@ -343,6 +387,17 @@ class ReviewUnderWayTest {
             view.reference(),
             new CommissionCommand.InviteReviewer(REVIEW, "Stuart Eze", address, true),
             CommandOptions.now());
+  }
+
+  private static BoardOverview overview() {
+    return casework.boardOverview().view(office.user(ANN), Optional.empty()).orElseThrow();
+  }
+
+  private static int count(Measure measure) {
+    return overview().totals().stream()
+        .filter(total -> total.measure() == measure)
+        .mapToInt(Total::count)
+        .sum();
   }
 
   private static int emails() {

@@ -6,21 +6,40 @@ import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AddReviewUnderWay;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.Total;
 import org.candour.application.reporting.summary.PastReviewSummariser;
+import org.candour.application.work.home.HomeView;
+import org.candour.document.chart.Chart;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.PastStep;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.reporting.board.BoardOverviewPage;
 import org.candour.web.reporting.board.ReviewLogPage;
@@ -58,7 +77,7 @@ class BoardOverviewTest {
 
     assertThat(page(empty))
         .contains(
-            "No full reviews are under way", "No reviews reached a decision", "Import your history")
+            "No full reviews are under way", "No referral met or missed", "Import your history")
         .doesNotContain("0%");
   }
 
@@ -80,46 +99,200 @@ class BoardOverviewTest {
             "Months since the decision to review",
             "To decide",
             "To challenge",
-            "numbers are exact");
+            "the same for every reader");
     assertThat(page(view(MEMBER, "2026-04")))
-        .contains("Fewer than 5 full reviews are under way")
+        .contains("1 full review is under way")
         .doesNotContain(overview.topics().liveReviews().rows().get(0).get(0));
   }
 
   @Test
-  void draws_three_reviews_as_three_dots_only_for_a_reader_of_all_three() {
-    fixture.importReviews(MK, 3, "child-rapid-review", "lcspr", LocalDate.of(2015, 5, 5));
+  void every_reader_has_the_same_totals_headlines_and_paper_for_publication() {
+    BoardOverview whole = view(MK, "2026-04");
+    for (String person : List.of("imran-qureshi", "helen-marsh", "karen-shaw", "dev-sandhu")) {
+      TenantUser reader = user("mk-together", person);
+      BoardOverview own = view(reader, "2026-04");
 
+      assertThat(own.totals()).isEqualTo(whole.totals());
+      assertThat(own.charts())
+          .map(Chart::headline)
+          .isEqualTo(whole.charts().stream().map(Chart::headline).toList());
+      assertThat(own.topics().actions()).isEqualTo(whole.topics().actions());
+    }
+    assertThat(text(paper(MEMBER, true)))
+        .isEqualTo(text(paper(MK, true)))
+        .doesNotContain("MK-20", "RISK-");
+  }
+
+  @Test
+  void home_and_the_actions_page_have_the_overviews_totals() {
+    fixture.importReviews(
+        MK,
+        2,
+        "child-rapid-review",
+        "lcspr",
+        LocalDate.of(2025, 9, 1),
+        ActionSummary.Status.IN_PROGRESS);
+    HomeView chair = fixture.casework.home().view(user("mk-together", "karen-shaw")).orElseThrow();
+    HomeView.Timeliness timeliness = chair.timeliness().orElseThrow();
+    int overdue =
+        fixture.casework.home().view(MK).orElseThrow().overdueActions().stream()
+            .mapToInt(HomeView.AgencyCount::count)
+            .sum();
+
+    assertThat(overdue).isGreaterThan(2);
+    assertThat(view(MK, "2026-04").totals())
+        .contains(
+            new Total(Measure.ACTIONS_OVERDUE, overdue),
+            new Total(Measure.ON_TIME, timeliness.onTime()),
+            new Total(Measure.LATE, timeliness.total() - timeliness.onTime()),
+            chair.totals().get(0),
+            overviews.overdueActions(MEMBER).orElseThrow())
+        .containsAll(overviews.actionTotals(MEMBER));
+    assertThat(overviews.overdueActions(user("mk-together", "nina-calloway"))).isEmpty();
+  }
+
+  @Test
+  void the_board_paper_names_the_risk_and_lists_every_overdue_action() {
+    String reference = view(MK, "2026-04").topics().liveReviews().rows().get(0).get(0);
+    String name =
+        CaseSubject.of(
+                fixture.casework.cases().view(MK, reference).orElseThrow().assessment().facts())
+            .names()
+            .get(0);
+    List<ActionCommand.AgreeActions.Agreed> actions =
+        Stream.of("Audit the rota.", "Write to the family of " + name)
+            .map(
+                text ->
+                    new ActionCommand.AgreeActions.Agreed(
+                        text, "icb", Optional.empty(), ReportingFixture.TODAY))
+            .toList();
+    done(
+        fixture
+            .casework
+            .cases()
+            .execute(
+                MK,
+                reference,
+                new ActionCommand.AgreeActions(
+                    "review-1", Optional.empty(), Optional.empty(), Optional.empty(), actions),
+                CommandOptions.now()));
+    fixture.advance(Duration.ofDays(1));
+    String risk =
+        fixture
+            .casework
+            .cases()
+            .view(MK, "RISK-2026-0001")
+            .flatMap(MatterView::of)
+            .orElseThrow()
+            .title();
+
+    GeneratedPaper whole = paper(MK, false);
+    GeneratedPaper restricted = paper(MEMBER, false);
+
+    assertThat(text(whole))
+        .contains(risk + " (RISK-2026-0001)", "Audit the rota.", "Not quoted")
+        .doesNotContain(name, "Restricted");
+    assertThat(text(restricted)).doesNotContain("Audit the rota.", reference);
+    assertThat(ownersAndDates(restricted))
+        .isEqualTo(ownersAndDates(whole))
+        .hasSize(overviews.overdueActions(MK).orElseThrow().count());
+  }
+
+  @Test
+  void withholds_a_rare_type_of_harm_but_no_practice_theme_or_timeliness() {
+    LocalDate received = LocalDate.of(2015, 5, 5);
+    fixture.importReviews(MK, 3, "child-rapid-review", "lcspr", received);
+    Optional<LocalDate> none = Optional.empty();
+    PastReview harm =
+        new PastReview(
+            "harm",
+            "OLD-H",
+            "child-rapid-review",
+            "",
+            "",
+            new PastReview.Dates(received, none, none, none, none, none),
+            List.of("sexual-abuse"),
+            "",
+            "",
+            ReportingFixture.TODAY,
+            List.of());
+    fixture
+        .installation
+        .store()
+        .inTransaction(
+            tx -> {
+              tx.repository(HistoryRepository.class).save(MK.partnership(), List.of(harm));
+              return true;
+            });
+
+    assertThat(view(MK, "2015-04").topics().themes().rows())
+        .contains(List.of("Sexual abuse", "0", "0", "1"));
     assertThat(
-            view(user("mk-together", "imran-qureshi"), "2015-04")
-                .topics()
-                .timeliness()
-                .toSvg()
-                .orElseThrow()
-                .split("<circle", -1))
-        .hasSize(4);
-    assertThat(view(MEMBER, "2015-04").charts().subList(1, 4))
-        .allMatch(chart -> chart.rows().isEmpty());
-    assertThat(overviews.paper(MK, Optional.of("2015-04"), false).orElseThrow().toString())
-        .contains("3 of 3 reviews");
-    assertThat(overviews.paper(MK, Optional.of("2015-04"), true).orElseThrow().toString())
-        .doesNotContain("3 of 3", "OLD-", "MK-20", "Information sharing");
+            List.of(
+                page(view(MEMBER, "2015-04")),
+                overviews.paper(MK, Optional.of("2015-04"), true).orElseThrow().toString()))
+        .allSatisfy(
+            shown ->
+                assertThat(shown)
+                    .contains("3 of 3 reviews", "came up in 3 reviews")
+                    .doesNotContain("Sexual abuse", "OLD-"));
   }
 
   @Test
-  void withholds_a_total_that_exceeds_the_annual_reports_by_one_child() {
-    fixture.importReviews(MK, 6, "child-rapid-review", "lcspr", LocalDate.of(2005, 5, 5));
-    assertThat(view(MEMBER, "2005-04").topics().themes().rows())
-        .containsExactly(List.of("Information sharing", "0", "0", "6"));
+  void counts_a_referral_and_its_follow_on_review_once() {
+    TenantUser unit = user("kent", "diane-whitlock");
+    LocalDate received = LocalDate.of(2026, 5, 5);
+    Value day = new Value.Moment(new OnDate(received));
+    String agency = "county-council";
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid-review",
+            agency,
+            Map.of(
+                "child-name",
+                new Value.Text("Ola Finch"),
+                "incident-on",
+                day,
+                "panel-notified",
+                new Value.YesNo(true)),
+            Map.of());
+    PastStep decided =
+        new PastStep("decision", false, received.plusDays(7), Optional.of("lcspr"), Map.of());
+    String reference =
+        done(fixture
+                .casework
+                .underWay()
+                .add(
+                    unit,
+                    new AddReviewUnderWay(
+                        referral, received, List.of(decided), List.of(), Optional.empty()),
+                    CommandOptions.now()))
+            .reference();
+    List<Total> once =
+        Stream.of(Measure.REFERRALS, Measure.DECISIONS, Measure.OPEN, Measure.REVIEWS_UNDER_WAY)
+            .map(measure -> new Total(measure, 1))
+            .toList();
+    assertThat(view(unit, "2026-04").totals()).containsAll(once);
 
-    fixture.importReviews(MK, 1, "child-death-review", "found", LocalDate.of(2005, 5, 5));
-    assertThat(view(MEMBER, "2005-04").topics().themes().rows()).isEmpty();
-    assertThat(view(MK, "2005-04").topics().themes().rows())
-        .containsExactly(List.of("Information sharing", "0", "0", "7"));
+    done(
+        fixture
+            .casework
+            .cases()
+            .execute(
+                unit,
+                reference,
+                new ReviewCommand.OpenReview(
+                    "practice-review",
+                    agency,
+                    Map.of("panel-notified", new Value.YesNo(false)),
+                    Map.of("why-criteria", new Value.Text("The rapid review decided so."))),
+                CommandOptions.now()));
+
+    assertThat(view(unit, "2026-04").totals()).containsAll(once);
   }
 
   @Test
-  void leaves_a_conflict_of_interest_out_of_every_number() {
+  void counts_a_conflict_of_interest_without_listing_it() {
     TenantUser director = user("mk-together", "helen-marsh");
     ReviewLog before = overviews.log(director, Optional.empty()).orElseThrow();
     String reference = before.entries().get(0).review().reference();
@@ -135,10 +308,9 @@ class BoardOverviewTest {
 
     ReviewLog after = overviews.log(director, Optional.empty()).orElseThrow();
     assertThat(after.entries()).hasSize(before.entries().size() - 1);
-    assertThat(after.unopened()).isEqualTo(before.unopened());
-    assertThat(page(view(director, "2026-04")))
-        .doesNotContain(reference)
-        .contains("conflict of interest is not counted");
+    assertThat(after.unopened()).isEqualTo(before.unopened() + 1);
+    assertThat(after.totals()).isEqualTo(before.totals());
+    assertThat(page(view(director, "2026-04"))).doesNotContain(reference);
   }
 
   @Test
@@ -227,6 +399,28 @@ class BoardOverviewTest {
     assertThat(List.of(Measure.REFERRALS, Measure.DECISIONS))
         .map(in.apply("2022-04")::count)
         .containsExactly(0, 1);
+  }
+
+  private static GeneratedPaper paper(TenantUser user, boolean forPublication) {
+    return overviews.paper(user, Optional.empty(), forPublication).orElseThrow();
+  }
+
+  private static String text(GeneratedPaper paper) {
+    return paper.passages().stream()
+        .filter(passage -> !(passage instanceof Passage.Picture))
+        .toList()
+        .toString();
+  }
+
+  private static List<List<String>> ownersAndDates(GeneratedPaper paper) {
+    return paper.passages().stream()
+        .flatMap(
+            passage ->
+                passage instanceof Passage.Table table && table.name().equals("Overdue actions")
+                    ? table.rows().stream()
+                    : Stream.<List<String>>empty())
+        .map(row -> row.subList(1, 3))
+        .toList();
   }
 
   private static String firstType(TenantUser user) {

@@ -42,6 +42,7 @@ import org.candour.application.common.command.ScrutinyAuditCommand.SubmitScrutin
 import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.PartnershipJournal;
+import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
@@ -229,6 +230,15 @@ class ScrutinyAuditTest {
       }
     }
     assertThat(files).isPositive();
+    BoardOverview overview = casework.boardOverview().view(IMRAN, Optional.empty()).orElseThrow();
+    assertThat(overview.totals())
+        .isNotEmpty()
+        .noneMatch(total -> total.measure().revealsOutcome())
+        .isSubsetOf(casework.boardOverview().view(GRACE, Optional.empty()).orElseThrow().totals());
+    assertThat(
+            casework.boardOverview().paper(IMRAN, Optional.empty(), true).orElseThrow().toString())
+        .contains("Hidden during your blind audit")
+        .doesNotContain("under way");
     assertThat(figures(IMRAN).outcomes()).isEmpty();
     assertThat(figures(IMRAN).text(Measure.REVIEWS_UNDER_WAY)).isEqualTo("Hidden");
     assertThat(figures(IMRAN).count(Measure.DECISIONS)).isEqualTo(decided);

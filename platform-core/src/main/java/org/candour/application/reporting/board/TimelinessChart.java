@@ -67,7 +67,11 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
             + Plural.count(measured.size(), "review")
             + " met the first time limit",
         measured,
-        Measure.ON_TIME.definition() + leftOut + people);
+        Measure.ON_TIME.definition()
+            + " Late: "
+            + Sentence.uncapitalise(Measure.LATE.definition())
+            + leftOut
+            + people);
   }
 
   /** Returns the chart with a table of totals, in place of a row for each review. */

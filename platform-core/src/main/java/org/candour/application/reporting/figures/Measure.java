@@ -15,15 +15,14 @@ public enum Measure {
   OPEN("Open", "Referrals that had been received and not closed by the end of the period."),
   DECISIONS(
       "Decisions", "Decisions on whether to hold a review count on the day that they were made."),
-  ON_TIME(
-      "On time",
-      "Referrals that met their first time limit, out of those that met or missed it in the period."),
+  ON_TIME("On time", "A referral is on time in the period in which it met its first time limit."),
   LATE("Late", "Referrals whose first time limit passed in the period before the work was done."),
   REVIEWS_UNDER_WAY(
       "Reviews under way",
       "Full reviews that had been decided on, and not signed off, published or ended by the end of the period."),
   REVIEWS_CONCLUDED(
-      "Reviews concluded", "A full review concludes on the day that its report is signed off."),
+      "Reviews concluded",
+      "A full review concludes when its report is signed off, so one that ended unfinished is not counted."),
   REVIEWS_PUBLISHED("Reviews published", "Full reviews count on the day that they were published."),
   DEADLINE_MISSED(
       "Deadlines missed",
@@ -108,7 +107,7 @@ public enum Measure {
   public String fullLabel() {
     return switch (this) {
       case CLOSED, OPEN, ON_TIME, LATE -> "Referrals " + Sentence.uncapitalise(label);
-      case ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
+      case ACTIONS_ON_TIME, ACTIONS_LATE, ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE ->
           "Actions " + Sentence.uncapitalise(label);
       default -> label;
     };
