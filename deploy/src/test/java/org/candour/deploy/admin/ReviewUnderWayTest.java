@@ -146,7 +146,9 @@ class ReviewUnderWayTest {
     execute(
         added,
         new CorrectionCommand.Correct(
-            status(added, "decision").sequence().orElseThrow(), CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+            status(added, "decision").sequence().orElseThrow(),
+            CorrectionEvent.Corrected.WITHDRAWN,
+            new Value.YesNo(true)));
     assertThat(count(Measure.REVIEWS_UNDER_WAY)).isEqualTo(before);
   }
 

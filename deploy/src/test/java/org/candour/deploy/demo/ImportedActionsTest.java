@@ -381,7 +381,7 @@ class ImportedActionsTest {
   }
 
   private static long overdue() {
-    return summaries().counted().stream()
+    return summaries().includingConflicts().stream()
         .flatMap(row -> row.actions().stream())
         .filter(action -> action.isOverdue(ReportingFixture.TODAY))
         .count();

@@ -464,7 +464,8 @@ class PublicationTest {
                 .cases()
                 .queries()
                 .read(
-                    review.user("mo"), request -> new ReviewSummaryQuery(request).read().counted())
+                    review.user("mo"),
+                    request -> new ReviewSummaryQuery(request).read().includingConflicts())
                 .orElseThrow())
         .singleElement()
         .matches(summary -> FullReviews.concluded(summary).isEmpty());

@@ -88,40 +88,33 @@ public record PeriodReportTemplate(
 
   /** A table that is worked out from the partnership's records. */
   public enum Listing {
-    REFERRALS("referrals", true),
-    DECISIONS("decisions", true),
-    TIMELINESS("timeliness", true),
-    THEMES("themes", true),
-    ACTIONS("actions", true),
-    IMPACT("impact", true),
-    COSTS("costs", true),
-    CONCLUDED_REVIEWS("concluded reviews", false),
-    OPEN_REVIEWS("open reviews", false),
-    ACTION_TAKEN("action taken", false),
-    DECLINED("recommendations not acted on", false),
-    OVERDUE_ACTIONS("overdue actions", false),
-    INTENDED_ACTIONS("intended actions", false),
-    EARLIER_ACTIONS("earlier actions", false),
-    ATTENDANCE("attendance", false),
-    TRAINING("training", false),
-    AUDITS("audits", false);
+    REFERRALS("referrals"),
+    DECISIONS("decisions"),
+    TIMELINESS("timeliness"),
+    THEMES("themes"),
+    ACTIONS("actions"),
+    IMPACT("impact"),
+    COSTS("costs"),
+    CONCLUDED_REVIEWS("concluded reviews"),
+    OPEN_REVIEWS("open reviews"),
+    ACTION_TAKEN("action taken"),
+    DECLINED("recommendations not acted on"),
+    OVERDUE_ACTIONS("overdue actions"),
+    INTENDED_ACTIONS("intended actions"),
+    EARLIER_ACTIONS("earlier actions"),
+    ATTENDANCE("attendance"),
+    TRAINING("training"),
+    AUDITS("audits");
 
     private final String keyword;
-    private final boolean statistic;
 
-    Listing(String keyword, boolean statistic) {
+    Listing(String keyword) {
       this.keyword = keyword;
-      this.statistic = statistic;
     }
 
     /** Returns its name in a framework. */
     public String keyword() {
       return keyword;
-    }
-
-    /** Whether it is a statistic rather than a list. */
-    public boolean isStatistic() {
-      return statistic;
     }
   }
 

@@ -177,18 +177,6 @@ public record ReviewSummary(
     return decision.flatMap(Decision::day);
   }
 
-  /**
-   * Returns the day on which the work under its first limit was completed or, if it is still open
-   * after that limit, the day on which it missed it.
-   */
-  public Optional<LocalDate> limitMeasuredOn(LocalDate today) {
-    return limit.flatMap(
-        first ->
-            isRunning() && first.isOverdue(today)
-                ? Optional.of(first.due())
-                : first.met().map(FirstLimit.Met::day));
-  }
-
   public ReviewSummary withReference(String other) {
     return new ReviewSummary(
         subject,

@@ -12,7 +12,6 @@ import org.candour.application.reporting.figures.ActionGroups;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
@@ -40,16 +39,18 @@ record ActionChart(Register register, Figures figures) {
     List<List<String>> rows = new ArrayList<>();
     byAgency.forEach(
         (agency, own) -> {
-          List<Count> counts =
-              own.groups().stream().map(group -> Count.exact(group.size())).toList();
+          List<Integer> counts = own.groups().stream().map(List::size).toList();
           bars.add(
               new StackedBars.Bar(
                   agency,
                   "",
                   IntStream.range(0, counts.size())
-                      .mapToObj(series -> counts.get(series).toPart(series))
+                      .mapToObj(
+                          series ->
+                              new StackedBars.Part(
+                                  series, counts.get(series), counts.get(series).toString()))
                       .toList()));
-          rows.add(Stream.concat(Stream.of(agency), counts.stream().map(Count::text)).toList());
+          rows.add(Stream.concat(Stream.of(agency), counts.stream().map(String::valueOf)).toList());
         });
     List<LegendEntry> legend =
         IntStream.range(0, TONES.size())

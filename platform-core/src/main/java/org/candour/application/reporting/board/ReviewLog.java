@@ -98,8 +98,7 @@ public record ReviewLog(
 
   static ReviewLog of(RequestContext request, ReviewSummaries summaries, ReportPeriod year) {
     List<ReviewSummary> all =
-        summaries.includingConflicts().stream()
-            .filter(ReviewSummary::countsAsReview)
+        summaries.reviews().stream()
             .filter(
                 review ->
                     !review.received().isAfter(year.last())

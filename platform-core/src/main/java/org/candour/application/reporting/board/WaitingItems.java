@@ -124,7 +124,7 @@ final class WaitingItems {
   /** Returns the decisions that can be made now, most urgent first. */
   List<Decision> decisions() {
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
-        summaries.counted().stream()
+        summaries.includingConflicts().stream()
             .filter(row -> !row.imported() && row.isRunning() && summaries.canOpen(row))
             .collect(
                 Collectors.toMap(
@@ -211,7 +211,7 @@ final class WaitingItems {
 
   /** Returns whether the reader may open an action, live or imported, that is still open. */
   boolean hasOpenActions(boolean imported) {
-    return summaries.counted().stream()
+    return summaries.includingConflicts().stream()
         .filter(summaries::canOpen)
         .flatMap(row -> row.actions().stream())
         .anyMatch(action -> action.isOpen() && action.imported() == imported);

@@ -75,22 +75,4 @@ public final class ThemeIndex {
     }
     return found;
   }
-
-  /** Returns the reviews that found each theme in a period, by the theme's present name. */
-  public Map<String, List<CountedRow>> in(ReportPeriod period, List<ReviewSummary> reviews) {
-    Map<String, List<CountedRow>> byName = new TreeMap<>();
-    for (ReviewSummary review : reviews) {
-      Set<String> seen = new HashSet<>();
-      for (Use use :
-          uses.getOrDefault(
-              new SummaryRepository.ReviewKey(review.subject(), review.review()), List.of())) {
-        if (period.contains(use.day()) && seen.add(use.theme())) {
-          byName
-              .computeIfAbsent(themes.get(use.theme()).name(), name -> new ArrayList<>())
-              .add(new CountedRow(review, use.day()));
-        }
-      }
-    }
-    return byName;
-  }
 }

@@ -1,8 +1,6 @@
 package org.candour.application.reporting.smallnumbers;
 
 import java.util.OptionalLong;
-import org.candour.document.chart.StackedBars;
-import org.candour.domain.rule.Plural;
 
 /**
  * A count as a reader may see it.
@@ -30,20 +28,5 @@ public record Count(OptionalLong value, boolean few) {
       return String.valueOf(value.getAsLong());
     }
     return few ? "fewer than " + SmallNumbers.THRESHOLD : "withheld";
-  }
-
-  /** Returns a segment of a bar, whose length does not reveal a withheld count. */
-  public StackedBars.Part toPart(int series) {
-    return withheld()
-        ? StackedBars.Part.withheld(series)
-        : new StackedBars.Part(series, (double) value.getAsLong(), text());
-  }
-
-  /** Writes it with its noun. A withheld count that is not known to be small becomes "some". */
-  public String withNoun(String noun) {
-    if (withheld()) {
-      return (few() ? text() : "some") + " " + noun + "s";
-    }
-    return Plural.count(value().getAsLong(), noun);
   }
 }

@@ -1,7 +1,10 @@
 package org.candour.application.reporting.smallnumbers;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.form.Field;
 import org.candour.domain.learning.Theme;
@@ -20,14 +23,6 @@ public enum SmallNumbers {
 
   /** The smallest count above zero that is never withheld for its own sake. */
   public static final int THRESHOLD = 5;
-
-  /** Explains withheld numbers below a chart or table. */
-  public static final String NOTE =
-      "Numbers from 1 to 4 are withheld (* in a chart), with any others from which they could be worked out.";
-
-  public static SmallNumbers of(boolean opensEveryCase) {
-    return opensEveryCase ? EXACT : PROTECTED;
-  }
 
   /** Returns the rule for a reader of figures about these cases. */
   public static SmallNumbers forReader(ReviewSummaries summaries, Collection<ReviewSummary> cases) {
@@ -52,50 +47,36 @@ public enum SmallNumbers {
     return this == PROTECTED && isSmall(count) ? Count.FEW : Count.exact(count);
   }
 
-  /** Whether a median or share of this many cases may be shown. */
-  public boolean allowsStatisticOf(long cases) {
-    return cases > 0 && (this == EXACT || cases >= THRESHOLD);
-  }
-
-  /** Returns part of a total, such as those on time. It is withheld if the remainder is small. */
-  public Count part(long part, long total) {
-    return breakdown(List.of(part, total - part)).get(0);
-  }
-
   /**
-   * Returns the sum of counts that the reader can also request separately, such as years. It is
-   * withheld if any of them is small, since the difference between two requests would reveal it.
+   * Returns counts whose total the reader may know. The smallest of the others are withheld too,
+   * and zeros last, until the total leaves each small count free to be anything from 1 to 4.
    */
-  public Count pooled(List<Long> parts) {
-    long sum = parts.stream().mapToLong(Long::longValue).sum();
-    boolean revealing = this == PROTECTED && parts.stream().anyMatch(SmallNumbers::isSmall);
-    return revealing && !isSmall(sum) ? Count.WITHHELD : count(sum);
-  }
-
-  /** Returns counts whose total the reader may know. */
   public List<Count> breakdown(List<Long> counts) {
-    return table(List.of(counts)).get(0);
-  }
-
-  /** Returns the cells of a table whose row and column totals the reader may know. */
-  public List<List<Count>> table(List<List<Long>> rows) {
-    return table(rows, rows);
-  }
-
-  /**
-   * Returns the cells of a table for a reader who can open some of the cases, and so could subtract
-   * them.
-   *
-   * @param unseen how many in each cell the reader cannot open
-   */
-  public List<List<Count>> table(List<List<Long>> rows, List<List<Long>> unseen) {
-    if (this == EXACT || rows.isEmpty()) {
-      return rows.stream().map(row -> row.stream().map(Count::exact).toList()).toList();
+    List<Count> shown = new ArrayList<>(counts.stream().map(Count::exact).toList());
+    if (this == EXACT || counts.stream().noneMatch(SmallNumbers::isSmall)) {
+      return shown;
     }
-    return new CellSuppression(rows, unseen).apply();
+    List<Integer> order =
+        IntStream.range(0, counts.size())
+            .boxed()
+            .sorted(
+                Comparator.comparing((Integer index) -> counts.get(index) == 0)
+                    .thenComparing(counts::get))
+            .toList();
+    int withheld = 0;
+    long sum = 0;
+    for (int index : order) {
+      if (!isSmall(counts.get(index)) && withheld > 1 && sum - withheld >= THRESHOLD - 2) {
+        break;
+      }
+      shown.set(index, Count.WITHHELD);
+      withheld++;
+      sum += counts.get(index);
+    }
+    return shown;
   }
 
-  public static boolean isSmall(long count) {
+  private static boolean isSmall(long count) {
     return count > 0 && count < THRESHOLD;
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.application.reporting.summary;
 
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -11,8 +10,8 @@ import org.candour.engine.summary.ReviewSummary;
  * Every review and matter of a partnership as at one day, for one reader.
  *
  * <p>The rows include those that the reader may not open, so that totals are whole. Show a row, or
- * a small number, only where {@link #canSee} allows it, and its text only where {@link #canOpen}
- * does.
+ * a small count of people, only where {@link #canSee} allows it, and its text only where {@link
+ * #canOpen} does.
  */
 public final class ReviewSummaries {
   private final LocalDate day;
@@ -27,7 +26,7 @@ public final class ReviewSummaries {
     WITHOUT_TEXT,
     /** It is in their totals, but they may not see it alone. */
     COUNTED,
-    /** They have a conflict of interest in its case, so it is in none of their totals. */
+    /** They have a conflict of interest in its case, so it is in their totals and nothing else. */
     CONFLICT
   }
 
@@ -55,14 +54,9 @@ public final class ReviewSummaries {
     return earlier.isBefore(day) ? new ReviewSummaries(earlier, rows, access) : this;
   }
 
-  /** Returns the live and imported reviews, except those closed by a conflict of interest. */
+  /** Returns the live and imported reviews, without the matters. */
   public List<ReviewSummary> reviews() {
-    return counted().stream().filter(ReviewSummary::countsAsReview).toList();
-  }
-
-  /** Returns the reviews and matters, except those closed by a conflict of interest. */
-  public List<ReviewSummary> counted() {
-    return rows.stream().filter(row -> access(row) != Access.CONFLICT).toList();
+    return rows.stream().filter(ReviewSummary::countsAsReview).toList();
   }
 
   /** Returns every review and matter, for figures that must be the same whoever asks. */
@@ -86,10 +80,5 @@ public final class ReviewSummaries {
   /** Returns a row for display. An imported reference is free text, which may include a name. */
   public ReviewSummary forDisplay(ReviewSummary row) {
     return canOpen(row) ? row : row.withReference("Past review");
-  }
-
-  /** Returns whether the reader may open all these rows. */
-  public boolean canOpenAll(Collection<ReviewSummary> some) {
-    return some.stream().allMatch(this::canOpen);
   }
 }

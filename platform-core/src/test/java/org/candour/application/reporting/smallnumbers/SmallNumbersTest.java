@@ -5,7 +5,13 @@ import static org.candour.application.reporting.smallnumbers.SmallNumbers.EXACT;
 import static org.candour.application.reporting.smallnumbers.SmallNumbers.PROTECTED;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.learning.Theme;
+import org.candour.domain.learning.Themes;
+import org.candour.engine.Northshire;
 import org.junit.jupiter.api.Test;
 
 class SmallNumbersTest {
@@ -23,8 +29,6 @@ class SmallNumbersTest {
         .containsExactly("withheld", "20", "withheld", "0");
     assertThat(texts(PROTECTED.breakdown(List.of(1L, 1L, 9L, 20L))))
         .containsExactly("withheld", "withheld", "withheld", "20");
-    assertThat(PROTECTED.part(11, 12).withheld()).isTrue();
-    assertThat(PROTECTED.part(12, 12).text()).isEqualTo("12");
   }
 
   @Test
@@ -33,29 +37,29 @@ class SmallNumbersTest {
   }
 
   @Test
-  void two_periods_that_differ_by_one_child_are_not_both_shown() {
-    assertThat(PROTECTED.pooled(List.of(8L, 9L)).text()).isEqualTo("17");
-    assertThat(PROTECTED.pooled(List.of(8L, 9L, 1L)).withheld()).isTrue();
-  }
-
-  @Test
-  void subtracting_the_cases_that_the_reader_can_open_does_not_reveal_the_rest() {
-    assertThat(PROTECTED.table(List.of(List.of(10L, 9L, 8L)), List.of(List.of(0L, 1L, 0L))).get(0))
-        .allMatch(Count::withheld);
-  }
-
-  @Test
-  void a_cell_that_joins_two_withheld_blocks_cannot_be_solved_from_the_totals() {
-    List<List<Count>> shown =
-        PROTECTED.table(
+  void a_theme_is_protected_unless_it_is_known_to_be_about_practice() {
+    assertThat(List.of(Themes.DEFAULT.get("recording"), theme("handovers", "recording")))
+        .map(PROTECTED::forTheme)
+        .containsOnly(EXACT);
+    assertThat(
             List.of(
-                List.of(3L, 3L, 9L, 9L),
-                List.of(3L, 3L, 1L, 9L),
-                List.of(9L, 9L, 3L, 3L),
-                List.of(9L, 9L, 3L, 3L)));
+                Themes.DEFAULT.get("babies"),
+                Themes.DEFAULT.get("unknown"),
+                theme("county-lines", "exploitation"),
+                theme("neglect", "recording")))
+        .map(PROTECTED::forTheme)
+        .containsOnly(PROTECTED);
+  }
 
-    assertThat(texts(shown.get(1))).containsOnly("withheld");
-    assertThat(texts(shown.get(0))).containsExactly("withheld", "withheld", "9", "9");
+  @Test
+  void an_answer_in_a_case_is_protected_even_if_it_is_not_marked_as_personal() {
+    Field question = new Field("age", "Age", Optional.empty(), FieldKind.CHOICE, List.of(), false);
+    assertThat(PROTECTED.forAnswers(Northshire.FIRST.caseTypes().get(0), question))
+        .isEqualTo(PROTECTED);
+  }
+
+  private static Theme theme(String id, String countsAs) {
+    return new Theme(id, id, false, false, Optional.of(countsAs));
   }
 
   private static List<String> texts(List<Count> counts) {

@@ -93,7 +93,7 @@ class ReviewSummaryQueryTest {
   }
 
   @Test
-  void say_who_may_open_a_row_and_leave_out_a_conflict_of_interest(TestStore db) {
+  void say_who_may_open_a_row_and_count_a_conflict_of_interest(TestStore db) {
     PanelFixture panel = PanelFixture.appointed(db);
     panel.appoint("teacher", "schools", "agency", Optional.empty());
     String reference = caseWithAction(panel);
@@ -113,7 +113,7 @@ class ReviewSummaryQueryTest {
                 CommandOptions.now()));
 
     assertThat(read(panel, "nurse").access(review)).isEqualTo(ReviewSummaries.Access.CONFLICT);
-    assertThat(read(panel, "nurse").reviews()).isEmpty();
+    assertThat(read(panel, "nurse").canSee(review)).isFalse();
     assertThat(read(panel, "nurse").includingConflicts()).hasSize(1);
   }
 }
