@@ -122,6 +122,8 @@ class ReviewUnderWayTest {
     CaseView added = done(add(command("Kieran Maddox", NOTIFIED, DECIDED, SENT, APPOINTED)));
     assertThat(ReviewProgress.of(review(added), office.now()).clock().orElseThrow().due())
         .isEqualTo("2027-03-15");
+    assertThat(overview().topics().liveReviews().rows())
+        .anyMatch(row -> row.contains(added.reference()) && row.contains("15 March 2027"));
     assertThat(FirstLimit.of(review(added)).orElseThrow().met().orElseThrow().used()).isEqualTo(15);
     assertThat(status(added, "decision").doneOutside()).isTrue();
     assertThat(added.history()).allMatch(JournalEntry::effective);
@@ -141,7 +143,7 @@ class ReviewUnderWayTest {
         .filteredOn(row -> row.contains(added.reference()))
         .singleElement()
         .asString()
-        .contains("(added while under way)", "15 March 2027");
+        .contains("(added while under way)");
 
     execute(
         added,
@@ -169,7 +171,21 @@ class ReviewUnderWayTest {
             "Recorded in error."));
     assertThat(overview().totals()).isEqualTo(with).isNotEqualTo(without);
 
-    execute(added, new ReviewCommand.SetAside(Optional.empty(), "A duplicate."));
+    CommandOptions withReason =
+        new CommandOptions(
+            CommandOptions.now().basis(),
+            Optional.empty(),
+            Optional.of("It was decided in another case."),
+            Optional.empty(),
+            Optional.empty());
+    done(
+        casework
+            .cases()
+            .execute(
+                office.user(ANN),
+                added.reference(),
+                new ReviewCommand.SetAside(Optional.empty(), "A duplicate."),
+                withReason));
     assertThat(overview().totals()).isEqualTo(without);
   }
 

@@ -164,7 +164,11 @@ class BoardOverviewTest {
             .map(
                 text ->
                     new ActionCommand.AgreeActions.Agreed(
-                        text, "icb", Optional.empty(), ReportingFixture.TODAY))
+                        text,
+                        "icb",
+                        Optional.empty(),
+                        ReportingFixture.TODAY,
+                        Optional.of("An audit shows it.")))
             .toList();
     done(
         fixture

@@ -1,6 +1,7 @@
 package org.candour.web.reporting.board;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.figures.Measure;
@@ -73,6 +74,8 @@ public record BoardOverviewPage(
                 Link.to("See the review log", base + "/overview/reviews" + query))),
         overview.totals().stream()
             .filter(total -> Measure.FOR_THE_BOARD.contains(total.measure()))
+            .sorted(
+                Comparator.comparingInt(total -> Measure.FOR_THE_BOARD.indexOf(total.measure())))
             .toList(),
         overview.changes(),
         LondonTime.format(overview.asAt()),
