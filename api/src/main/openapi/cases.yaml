@@ -163,6 +163,33 @@ paths:
         "400": { $ref: "#/components/responses/BadInput" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
+  /partnerships/{partnership}/groups:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listOpenBusiness
+      tags: [matters]
+      summary: List the open work of each group
+      responses:
+        "200":
+          description: Every group in the policy's order, but a member's own first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OpenBusiness" }
+  /partnerships/{partnership}/groups/{body}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: body, in: path, required: true, description: The id of a body or role in the list of groups., schema: { type: string } }
+    get:
+      operationId: getGroupRecords
+      tags: [matters]
+      summary: Get all of a group's records
+      responses:
+        "200":
+          description: Its open work, registers, minutes and recurring tasks.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/GroupRecords" }
   /partnerships/{partnership}/matters:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1854,6 +1881,29 @@ components:
         outcome: { description: The id of the option that was decided. }
         returnsRequested: { description: The number of agencies in the latest request for returns. }
         phase: { description: "What the review has become, such as a practice review that is being drafted." }
+    OpenBusiness:
+      x-record: org.candour.api.work.business.GroupsResponse
+    BusinessGroup:
+      x-record: org.candour.api.work.business.GroupsResponse$Group
+      properties:
+        holders: { description: The names of those who hold the role. Empty for a body. }
+        meetBy: { description: "When the policy next requires a meeting, if none is booked." }
+    BusinessGroupMeeting:
+      x-record: org.candour.api.work.business.GroupsResponse$Meeting
+    OpenBusinessItem:
+      x-record: org.candour.api.work.business.GroupsResponse$Item
+      properties:
+        reference: { description: Present for a matter. }
+        duty: { description: Present for a recurring task. }
+    StartableBusiness:
+      x-record: org.candour.api.work.business.GroupsResponse$Startable
+      properties:
+        matter: { description: "Whether it is opened in a register, rather than referred as a case." }
+    GroupRecords:
+      x-record: org.candour.api.work.business.GroupRecordsResponse
+      properties:
+        registers: { description: The ids of its registers that hold something. }
+        minutes: { description: "The meetings that have confirmed minutes, newest first." }
     Registers:
       x-record: org.candour.api.cases.matters.RegistersResponse
     RegisterSummary:

@@ -73,6 +73,7 @@ import org.candour.application.reviews.contacts.ContactService;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.reviews.reports.ReportService;
+import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.reminders.NoticeService;
 import org.candour.application.work.reminders.ReminderService;
@@ -156,6 +157,11 @@ public class Casework {
   @Produces
   public MatterService matters() {
     return new MatterService(cases(), queries);
+  }
+
+  @Produces
+  public OpenBusinessService openBusiness() {
+    return new OpenBusinessService(queries);
   }
 
   @Produces

@@ -63,7 +63,8 @@ class ProgressRepositoryTest {
                 "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
         Optional.of(new ReviewTimeliness(DAY, true)),
         "Phase",
-        Optional.of(DAY));
+        Optional.of(DAY),
+        true);
   }
 
   private static Task task(String step, String owes, Kind kind, Optional<Instant> due) {

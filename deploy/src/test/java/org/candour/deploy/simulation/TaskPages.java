@@ -20,6 +20,7 @@ final class TaskPages {
       case PREPARE_REPORT, CHANGE_REPORT -> new ReportWork(visit).prepare();
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();
       case RELEASE -> new PublicationWork(visit).advance();
+      case ANSWER_REQUEST -> throw new AssertionError("No written requests are sent.");
       case COMMENT -> new DocumentWork(visit).comment();
       case ANSWER_COMMENTS -> new DocumentWork(visit).answerComments();
       case WRITE_SECTION ->

@@ -105,21 +105,16 @@ public sealed interface Value {
   /** An amount of money in pounds sterling, held in pence. */
   @Stored("money")
   record Money(long pence) implements Value {
-    private static final Pattern AMOUNT =
-        Pattern.compile("£? ?([0-9]{1,9}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,2})(?:\\.([0-9]{1,2}))?");
+    private static final BigDecimal LIMIT = BigDecimal.valueOf(1_000_000_000);
 
     /**
      * Parses pounds and pence, such as {@code £1,200.50}. A negative amount, a third decimal place
      * or a decimal comma gives empty, because guessing could be wrong by a factor of a thousand.
      */
     public static Optional<Money> parse(String text) {
-      Matcher parts = AMOUNT.matcher(text.strip());
-      if (!parts.matches()) {
-        return Optional.empty();
-      }
-      String pence = Optional.ofNullable(parts.group(2)).orElse("") + "00";
-      return Optional.of(
-          new Money(Long.parseLong(parts.group(1).replace(",", "") + pence.substring(0, 2))));
+      return NumberInput.parse(NumberInput.withoutUnit(text, "£"))
+          .filter(pounds -> pounds.signum() >= 0 && pounds.compareTo(LIMIT) < 0)
+          .map(pounds -> new Money(pounds.movePointRight(2).longValueExact()));
     }
 
     /** Returns pounds with two decimal places and no symbol, such as {@code 1200.50}. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.candour.domain.criteria.NumberInput;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -302,24 +303,34 @@ public record Field(
   private String displayText(Value.Rows rows) {
     return IntStream.range(0, rows.rows().size())
         .mapToObj(number -> (number + 1) + ". " + displayText(rows.rows().get(number)))
-        .collect(Collectors.joining(" ", "", total(rows)));
+        .collect(
+            Collectors.joining(
+                " ", "", total(rows).map(sum -> " Total: " + sum.displayText() + ".").orElse("")));
   }
 
-  /** A group with one amount of money in each entry ends with their sum, if all are known. */
-  private String total(Value.Rows rows) {
+  /** Sums a group that has one amount of money in each of several entries, if all are known. */
+  public Optional<Value.Money> total(Value answer) {
     List<Field> amounts =
         parts.stream().map(GroupSubfield::field).filter(p -> p.kind() == FieldKind.MONEY).toList();
-    if (amounts.size() != 1 || rows.rows().size() < 2) {
-      return "";
+    if (amounts.size() != 1 || !(answer instanceof Value.Rows rows) || rows.rows().size() < 2) {
+      return Optional.empty();
     }
     long pence = 0;
     for (Map<String, Value> row : rows.rows()) {
       if (!(row.get(amounts.get(0).id()) instanceof Value.Money money)) {
-        return "";
+        return Optional.empty();
       }
       pence += money.pence();
     }
-    return " Total: " + new Value.Money(pence).displayText() + ".";
+    return Optional.of(new Value.Money(pence));
+  }
+
+  /** Like {@link FieldKind#read}, but a number may have the unit that this question asks for. */
+  public Optional<Value> read(String text) {
+    return kind.read(
+        kind == FieldKind.NUMBER
+            ? NumberInput.withoutUnit(text, label + " " + hint.orElse(""))
+            : text);
   }
 
   /** Formats one member of a group for display. */

@@ -2,8 +2,8 @@ package org.candour.domain.form;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.candour.domain.criteria.NumberInput;
 import org.candour.domain.criteria.Value;
 
 /** The data type of a field. Every kind also accepts "not known". */
@@ -31,8 +31,6 @@ public enum FieldKind {
 
   /** The maximum length of a narrative, in characters. */
   public static final int LONGEST_NARRATIVE = 20_000;
-
-  private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
 
   private final Class<? extends Value> takes;
   private final String requirement;
@@ -66,10 +64,8 @@ public enum FieldKind {
 
   private static Optional<Value> parseWholeNumber(String text) {
     try {
-      return WHOLE.matcher(text).matches()
-          ? Optional.of(new Value.Whole(Long.parseLong(text)))
-          : Optional.empty();
-    } catch (NumberFormatException tooLarge) {
+      return NumberInput.parse(text).map(number -> new Value.Whole(number.longValueExact()));
+    } catch (ArithmeticException fractionOrTooLarge) {
       return Optional.empty();
     }
   }

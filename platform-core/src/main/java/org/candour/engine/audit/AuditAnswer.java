@@ -2,7 +2,8 @@ package org.candour.engine.audit;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.candour.domain.criteria.NumberInput;
+import org.candour.domain.pathway.AuditQuestion;
 
 /**
  * The answer to one question of an audit. A part that is not given is empty.
@@ -17,9 +18,6 @@ public record AuditAnswer(String answer, String evidence, String improvement) {
 
   public static final AuditAnswer BLANK = new AuditAnswer("", "", "");
 
-  private static final Pattern NUMBER =
-      Pattern.compile("-?([0-9]{1,12}|[1-9][0-9]{0,2}(,[0-9]{3}){1,3})(\\.[0-9]{1,2})?");
-
   public AuditAnswer {
     answer =
         answer.equalsIgnoreCase(NO_INFORMATION) || answer.equalsIgnoreCase(NO_INFORMATION + ".")
@@ -33,8 +31,14 @@ public record AuditAnswer(String answer, String evidence, String improvement) {
 
   /** Returns the answer as a number, if it is one. */
   public Optional<BigDecimal> number() {
-    return NUMBER.matcher(answer).matches()
-        ? Optional.of(new BigDecimal(answer.replace(",", "")))
-        : Optional.empty();
+    return NumberInput.parse(answer);
+  }
+
+  /** Returns a copy whose number, if the question asks for one, is without its unit. */
+  public AuditAnswer withoutUnit(AuditQuestion question) {
+    String number = NumberInput.withoutUnit(answer, question.text());
+    return question.kind() == AuditQuestion.Kind.NUMERIC && NumberInput.parse(number).isPresent()
+        ? new AuditAnswer(number, evidence, improvement)
+        : this;
   }
 }

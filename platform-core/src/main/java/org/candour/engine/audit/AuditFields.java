@@ -107,7 +107,8 @@ public final class AuditFields {
       List<AuditQuestion> questions, Map<String, AuditAnswer> given) {
     List<Map<String, Value>> rows = new ArrayList<>();
     for (AuditQuestion question : questions) {
-      AuditAnswer answer = given.getOrDefault(question.id(), AuditAnswer.BLANK);
+      AuditAnswer answer =
+          given.getOrDefault(question.id(), AuditAnswer.BLANK).withoutUnit(question);
       if (!answer.equals(AuditAnswer.BLANK)) {
         Map<String, Value> row = row(question);
         put(row, ANSWER, answer.answer());

@@ -18,6 +18,14 @@ public record Bulletin(
     ReleaseStatus.Edition edition,
     List<String> agencies,
     Map<String, LearningEvent.LearningShared> briefings) {
+  /** How many days an agency is given to brief its staff, after a bulletin or a learning event. */
+  static final int DAYS_TO_BRIEF = 28;
+
+  /** Returns the target date for each agency's confirmation. */
+  public LocalDate replyBy() {
+    return sentOn.plusDays(DAYS_TO_BRIEF);
+  }
+
   public String id() {
     return edition.event().release();
   }

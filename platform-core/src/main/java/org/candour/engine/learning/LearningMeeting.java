@@ -1,5 +1,6 @@
 package org.candour.engine.learning;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,5 +50,10 @@ public record LearningMeeting(
     return !cancelled
         && agencies().contains(agency)
         && !(isPlanned() ? attendees : briefings).containsKey(agency);
+  }
+
+  /** Returns the target date for naming an attendee or, afterwards, for passing on the learning. */
+  public LocalDate replyBy() {
+    return details.startsAt().day().plusDays(isPlanned() ? 0 : Bulletin.DAYS_TO_BRIEF);
   }
 }

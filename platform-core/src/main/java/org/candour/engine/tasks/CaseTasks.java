@@ -131,6 +131,9 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   }
 
   private boolean holdsRole(Task task, ReviewStatus review, PersonId person, Authority authority) {
+    if (task.kind() == Task.Kind.ANSWER_REQUEST) {
+      return new ReviewRoles(caseFile, review).isReviewer(person, authority);
+    }
     Optional<Owner> role =
         review
             .step(task.step())

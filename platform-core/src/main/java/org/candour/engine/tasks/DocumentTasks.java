@@ -10,17 +10,23 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.CommentTask;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
 
-/** Derives the tasks that are given to a person by name: on reports, publications and drafts. */
+/**
+ * Derives the tasks that are given to a person by name: on reports, publications, drafts and
+ * written requests.
+ */
 record DocumentTasks(CaseFile caseFile, Assessment assessment) {
 
   /** The step of a task on a review's report. */
@@ -30,8 +36,9 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
     List<Task> tasks = new ArrayList<>();
     assessment.reviews().forEach(review -> report(review).ifPresent(tasks::add));
     ReleaseStatus.all(caseFile.journal())
-        .forEach(release -> release(release).ifPresent(tasks::add));
+        .forEach(release -> release(release).map(this::withDateOfStep).ifPresent(tasks::add));
     tasks.addAll(sections());
+    assessment.reviews().forEach(review -> tasks.addAll(writtenRequests(review)));
     CommentTask.in(caseFile, assessment).forEach(task -> tasks.add(comments(task)));
     return tasks;
   }
@@ -77,6 +84,46 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                                         ? "the second checker"
                                         : "the publisher"),
                                 PublicationEvent.class)));
+  }
+
+  /** A publication takes the place of its step's task, so it keeps that step's date. */
+  private Task withDateOfStep(Task task) {
+    return assessment
+        .review(task.review())
+        .flatMap(review -> review.step(task.step()))
+        .flatMap(step -> TaskFactory.due(step.due()))
+        .map(task::due)
+        .orElse(task);
+  }
+
+  private List<Task> writtenRequests(ReviewStatus review) {
+    List<Commission.Request> requests =
+        Commission.in(caseFile.journal(), review.review()).unanswered();
+    if (requests.isEmpty() || assessment.mistake().isPresent()) {
+      return List.of();
+    }
+    ReviewRoles roles = new ReviewRoles(caseFile, review);
+    return roles
+        .post()
+        .filter(post -> !roles.holdings(post).isEmpty())
+        .map(post -> TaskOwner.of(new Owner.HolderOf(post, "reviewer")))
+        .stream()
+        .flatMap(reviewer -> requests.stream().map(request -> reply(review, reviewer, request)))
+        .toList();
+  }
+
+  private static Task reply(ReviewStatus review, TaskOwner reviewer, Commission.Request request) {
+    return new Task(
+        review.review(),
+        "request " + request.asked().place(),
+        Task.Kind.ANSWER_REQUEST,
+        reviewer,
+        "Reply to a written request",
+        new Task.Timing(
+            request.asked().day(),
+            Optional.empty(),
+            request.by().map(day -> new Task.Due(LondonTime.endOf(day), false, ""))),
+        Task.Rank.FIRST);
   }
 
   private List<Task> sections() {

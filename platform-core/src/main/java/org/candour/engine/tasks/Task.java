@@ -55,7 +55,9 @@ public record Task(
     /** Confirming, changing or releasing a publication. */
     RELEASE,
     COMMENT,
-    ANSWER_COMMENTS;
+    ANSWER_COMMENTS,
+    /** The reviewer's reply to a written request. */
+    ANSWER_REQUEST;
 
     /** Whether it is work on a step of the pathway, rather than on a document or an entry. */
     public boolean isStep() {
@@ -67,9 +69,21 @@ public record Task(
             WRITE_SECTION,
             RELEASE,
             COMMENT,
-            ANSWER_COMMENTS ->
+            ANSWER_COMMENTS,
+            ANSWER_REQUEST ->
             false;
         default -> true;
+      };
+    }
+
+    /**
+     * Whether one person asked another for it: to approve, change, write or comment on something.
+     */
+    public boolean isPersonalRequest() {
+      return switch (this) {
+        case SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION, RELEASE, COMMENT, ANSWER_REQUEST ->
+            true;
+        default -> false;
       };
     }
 

@@ -45,7 +45,8 @@ final class ProgressColumns {
           "concluded_on",
           "concluded_on_time",
           "phase_name",
-          "national_due");
+          "national_due",
+          "returns_outside");
 
   private ProgressColumns() {}
 
@@ -84,7 +85,8 @@ final class ProgressColumns {
         row.timeliness().map(ReviewTimeliness::concluded).orElse(null),
         row.timeliness().map(ReviewTimeliness::onTime).orElse(null),
         row.phaseName(),
-        row.nationalDue().orElse(null));
+        row.nationalDue().orElse(null),
+        row.returnsOutside());
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -113,7 +115,8 @@ final class ProgressColumns {
             ? Optional.empty()
             : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))),
         row.getString("phase_name"),
-        Optional.ofNullable(row.getObject("national_due", LocalDate.class)));
+        Optional.ofNullable(row.getObject("national_due", LocalDate.class)),
+        row.getBoolean("returns_outside"));
   }
 
   private static Optional<ClockSnapshot> clock(ResultSet row) throws SQLException {

@@ -169,7 +169,11 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     String first(String order, int maximum, List<Object> values) {
       String from = from(values);
       values.add(maximum);
-      return "select r.*, r.national_due" + from + " order by " + order + " limit ?";
+      return "select r.*, r.national_due, r.returns_outside"
+          + from
+          + " order by "
+          + order
+          + " limit ?";
     }
 
     String count(long maximum, List<Object> values) {

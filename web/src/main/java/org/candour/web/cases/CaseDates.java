@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.candour.domain.time.LondonTime;
 
 /** The short date formats of the case and home pages. Some omit the year of a date that is near. */
 public final class CaseDates {
@@ -34,6 +35,11 @@ public final class CaseDates {
   /** Formats as "Tuesday 5 January", with the year unless the date is near. */
   public static String full(LocalDate day, LocalDate today) {
     return WEEKDAY.format(day) + (isNear(day, today) ? "" : " " + day.getYear());
+  }
+
+  /** Formats as "5 January", with the year unless the date is near. */
+  public static String inSentence(LocalDate day, LocalDate today) {
+    return isNear(day, today) ? pattern("d MMMM").format(day) : LondonTime.format(day);
   }
 
   /** Formats as "Due today", "Due tomorrow" or "Due 28 Jan". */

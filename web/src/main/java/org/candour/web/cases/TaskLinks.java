@@ -23,6 +23,7 @@ public record TaskLinks(CaseView view) {
       case CONFIRM_DETAILS -> base + detailsPath(task);
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION ->
           ReviewUrls.report(base, task.review());
+      case ANSWER_REQUEST -> base + "/reviewer";
       case RELEASE -> base + "/publication";
       case COMMENT, ANSWER_COMMENTS -> ReviewUrls.document(base, task.review(), task.step());
       case CHASE -> ReturnUrls.tab(view);

@@ -29,7 +29,7 @@ public final class PartnershipLinks {
       case AGENCY_CONTACT ->
           caller.framework().assuranceTypes().isEmpty()
               ? List.of(refer, cases)
-              : List.of(refer, cases, Link.to("Start an audit or course", base + "/business"));
+              : List.of(refer, cases, Link.to("Start an audit or course", base + "/add-business"));
     };
   }
 }

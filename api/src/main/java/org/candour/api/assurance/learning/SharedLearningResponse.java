@@ -16,6 +16,7 @@ public record SharedLearningResponse(
     Optional<String> reference,
     Optional<BulletinResponse> bulletin,
     Optional<EventResponse> event,
+    Optional<LocalDate> replyBy,
     List<AgencyResponse> agencies)
     implements JsonResponse {
   /** A list of them. */
@@ -62,6 +63,7 @@ public record SharedLearningResponse(
                         row.files().size())),
         item.event()
             .map(event -> new EventResponse(event.startsAt(), event.venue(), event.stage())),
+        Optional.of(item.replyBy()).filter(day -> !item.awaited().isEmpty()),
         item.agencies().stream()
             .map(
                 agency ->

@@ -84,7 +84,10 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
     }
     return switch (field.kind()) {
       case YES_NO -> node.isBoolean() ? yesNo(node.booleanValue()) : Optional.empty();
-      case NUMBER -> node.isIntegralNumber() ? field.kind().read(node.asText()) : Optional.empty();
+      case NUMBER ->
+          node.isIntegralNumber() || node.isTextual()
+              ? field.read(node.asText())
+              : Optional.empty();
       case MONEY ->
           node.isNumber() || node.isTextual() ? field.kind().read(node.asText()) : Optional.empty();
       // Any line of text is accepted, because a question may have taken short text before.

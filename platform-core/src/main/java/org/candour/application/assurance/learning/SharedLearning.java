@@ -23,6 +23,7 @@ public record SharedLearning(
     Optional<String> reference,
     Optional<ReleaseRow> bulletin,
     Optional<Event> event,
+    LocalDate replyBy,
     List<AgencyStatus> agencies) {
   /** The stages of a learning event. */
   public enum Stage {
@@ -58,6 +59,11 @@ public record SharedLearning(
 
   public LocalDate day() {
     return bulletin.map(ReleaseRow::date).orElseGet(() -> event.orElseThrow().startsAt().day());
+  }
+
+  /** Returns the ids of the agencies that have yet to answer. */
+  public List<String> awaited() {
+    return agencies.stream().filter(AgencyStatus::awaited).map(AgencyStatus::agency).toList();
   }
 
   public boolean isAt(Stage stage) {

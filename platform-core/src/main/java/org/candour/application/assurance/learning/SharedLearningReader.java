@@ -94,6 +94,7 @@ final class SharedLearningReader {
         Optional.of(row.reference()).filter(reference -> reads),
         Optional.of(BulletinContent.of(request, row.id(), loaded.journal().entries(), bulletin)),
         Optional.empty(),
+        bulletin.replyBy(),
         bulletin.agencies().stream()
             .filter(agency -> reads || isOwn(agency))
             .map(
@@ -124,6 +125,7 @@ final class SharedLearningReader {
                 meeting.details().text(LearningEvent.VENUE),
                 meeting.details().startsAt(),
                 stage(meeting))),
+        meeting.replyBy(),
         meeting.agencies().stream()
             .filter(agency -> reads || isOwn(agency))
             .map(

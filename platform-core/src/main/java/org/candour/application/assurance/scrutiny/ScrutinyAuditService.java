@@ -37,6 +37,14 @@ import org.candour.engine.validation.Authority;
 /** Commands and queries on a scrutineer's audits. */
 public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
 
+  /** Says how far an audit has got; empty once it is submitted, and for any other matter. */
+  public static Optional<String> progress(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    return ScrutinyAudit.of(request, opened)
+        .filter(audit -> audit.submission().isEmpty())
+        .map(audit -> audit.summary().status());
+  }
+
   /** Opens an audit, or returns the one of that type that is under way. */
   public Outcome<ScrutinyAuditView> begin(
       TenantUser user, ScrutinyAuditCommand.BeginScrutinyAudit command, CommandOptions options) {

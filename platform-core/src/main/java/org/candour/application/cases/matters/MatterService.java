@@ -57,7 +57,8 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     return queries.read(user, MatterService::registers).orElse(List.of());
   }
 
-  private static List<Summary> registers(RequestContext request) {
+  /** Like {@link #registers(TenantUser)}, within an existing request. */
+  public static List<Summary> registers(RequestContext request) {
     Map<String, List<CaseRow>> byType =
         accessible(request).stream().collect(Collectors.groupingBy(CaseRow::kind));
     List<Summary> summaries = new ArrayList<>();
@@ -133,7 +134,8 @@ public record MatterService(CaseService cases, QueryRunner queries) {
             .orElse(Set.of());
   }
 
-  private static List<CaseRow> accessible(RequestContext request) {
+  /** Returns the matters that the caller has access to, newest first. */
+  public static List<CaseRow> accessible(RequestContext request) {
     return request
         .tx()
         .repository(MatterRepository.class)
@@ -148,7 +150,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
   }
 
   /** A type that the policy has since dropped keeps its register. */
-  private static Map<String, ReviewType> types(RequestContext request) {
+  public static Map<String, ReviewType> types(RequestContext request) {
     Map<String, ReviewType> types = new LinkedHashMap<>();
     Stream.concat(
             Stream.of(request.caller().framework()), request.data().history().versions().stream())
@@ -162,7 +164,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
         .anyMatch(current -> current.id().equals(type.id()));
   }
 
-  private static boolean canOpen(RequestContext request, ReviewType type) {
+  public static boolean canOpen(RequestContext request, ReviewType type) {
     Caller caller = request.caller();
     if (caller.closed()
         || !isCurrent(request, type)

@@ -113,9 +113,7 @@ public record WrittenAnswer(Field field, String text, Optional<Value> value, Str
                   .findFirst()
                   .map(option -> new Value.Choice(option.id()));
           case DAY, MOMENT -> date(field, text, today);
-          case NUMBER ->
-              field.kind().read(text.matches("\\d{1,3}(,\\d{3})+") ? text.replace(",", "") : text);
-          default -> field.kind().read(text);
+          default -> field.read(text);
         };
     return value.isEmpty() && NOT_KNOWN.contains(words) ? Optional.of(new Value.NotKnown()) : value;
   }

@@ -79,7 +79,9 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         clock.map(ProgressProjector::fit),
         ReviewTimeliness.of(review, progress),
         fit(progress.phase().orElse("")),
-        NationalDeadline.of(review, assessment).map(NationalDeadline::due));
+        NationalDeadline.of(review, assessment).map(NationalDeadline::due),
+        review.steps().stream()
+            .anyMatch(step -> step.doneOutside() && review.type().asksForReturn(step.step())));
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {

@@ -1,5 +1,6 @@
 package org.candour.application.common.store;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -29,4 +30,7 @@ public record DueRow(
 
   /** The state of a group's recurring work until the group first meets. It is nobody's task. */
   public static final String DORMANT = "dormant";
+
+  /** How long before it is due a recurring duty becomes a task. */
+  public static final Duration NOTICE = Duration.ofDays(28);
 }

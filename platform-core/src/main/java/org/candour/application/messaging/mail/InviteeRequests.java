@@ -65,7 +65,9 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
     if (task.dueBefore()
         .filter(due -> !task.isTarget() && !context.now().isBefore(due))
         .isPresent()) {
-      return request.withOpening(TaskMailText.SECURE_RECORDS + ".");
+      return loaded.assessment().matter().isPresent()
+          ? request
+          : request.withOpening(TaskMailText.SECURE_RECORDS + ".");
     }
     return reminder || wasChased(loaded.caseFile(), task) ? request.asReminder() : request;
   }

@@ -1,5 +1,6 @@
 package org.candour.application.messaging.mail;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,9 +81,9 @@ public record LearningNotifier(MailEnqueuer context) {
         .toList();
   }
 
-  /** Reminds agencies, at most once a day. */
-  public void remind(String caseId, String item, List<String> agencies) {
-    enqueue(MailKind.REMINDED, caseId, item, agencies, LondonTime.dayOf(context.now()).toString());
+  /** Reminds agencies, once for each occurrence. */
+  public void remind(String caseId, String item, List<String> agencies, String occurrence) {
+    enqueue(MailKind.REMINDED, caseId, item, agencies, occurrence);
   }
 
   private void enqueue(
@@ -105,13 +106,44 @@ public record LearningNotifier(MailEnqueuer context) {
     return journal
         .bulletin(id)
         .filter(bulletin -> kind == MailKind.YOURS || bulletin.awaits(agency))
-        .map(bulletin -> bulletinItem(kind, id, bulletin.editions() > 1, bulletin.awaits(agency)))
+        .map(
+            bulletin ->
+                dated(
+                    bulletinItem(kind, id, bulletin.editions() > 1, bulletin.awaits(agency)),
+                    bulletin.awaits(agency),
+                    bulletin.replyBy()))
         .or(
             () ->
                 journal
                     .meeting(id)
                     .filter(meeting -> kind == MailKind.YOURS || meeting.awaits(agency))
-                    .flatMap(meeting -> render(kind, meeting, agency)));
+                    .filter(
+                        meeting ->
+                            kind == MailKind.YOURS
+                                || !meeting.isPlanned()
+                                || !hasPassed(meeting.replyBy()))
+                    .flatMap(
+                        meeting ->
+                            render(kind, meeting, agency)
+                                .map(
+                                    item ->
+                                        dated(
+                                            item,
+                                            meeting.awaits(agency) && !meeting.isPlanned(),
+                                            meeting.replyBy()))));
+  }
+
+  private boolean hasPassed(LocalDate day) {
+    return day.isBefore(LondonTime.dayOf(context.now()));
+  }
+
+  private MailItem dated(MailItem item, boolean awaited, LocalDate replyBy) {
+    return awaited
+        ? item.withOpening(
+            hasPassed(replyBy)
+                ? "Please reply as soon as you can."
+                : "Please reply by " + MailDates.full(replyBy) + ".")
+        : item;
   }
 
   private static MailItem bulletinItem(

@@ -45,7 +45,21 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                     loaded,
                     new ReviewStepKey(task.review(), task.step()),
                     person -> tasks.isFor(task, person),
-                    task(MailKind.of(row.kind()), task, loaded.assessment(), caseRow.reference())));
+                    task(MailKind.of(row.kind()), task, loaded.assessment(), caseRow.reference())))
+        .or(() -> personalRequest(row, tasks, caseRow.reference()));
+  }
+
+  /** Words a reminder of something that the recipient was asked for by name. */
+  private Optional<MailItem> personalRequest(OutboxRow row, CaseTasks tasks, String reference) {
+    return tasks.all().stream()
+        .filter(
+            task ->
+                task.code().equals(row.about())
+                    && task.kind().isPersonalRequest()
+                    && task.isCurrent(context.now())
+                    && tasks.isFor(task, row.person()))
+        .findFirst()
+        .map(task -> task(MailKind.of(row.kind()), task, tasks.assessment(), reference));
   }
 
   /** Words a case that is still on the agenda of a body that the recipient sits on. */
@@ -126,6 +140,11 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
 
   MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {
     ReviewStatus review = assessment.review(task.review()).orElseThrow();
+    MailItem item = task(kind, task, review, reference);
+    return review.type().isMatter() ? item.aboutMatter(reference) : item;
+  }
+
+  private MailItem task(MailKind kind, Task task, ReviewStatus review, String reference) {
     TaskMailText text =
         new TaskMailText(
             kind,
@@ -138,7 +157,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     }
     List<String> path =
         List.of("cases", reference, "reviews", task.review(), "steps", task.step(), "return");
-    return task.kind() == Task.Kind.RETURN
+    return task.kind() == Task.Kind.RETURN && !review.type().isMatter()
         ? text.request(review.type().name(), task.owner().name(), meetingThatNeeds(review), path)
         : text.task(task.name(), new MailItem.Link("Reply for " + task.owner().name(), path));
   }

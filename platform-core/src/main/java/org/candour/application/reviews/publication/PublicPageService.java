@@ -85,7 +85,7 @@ public class PublicPageService {
     this.files = new StoredFileService(store, storage);
   }
 
-  static boolean isOn(PartnershipId partnership, Store.Tx tx) {
+  public static boolean isOn(PartnershipId partnership, Store.Tx tx) {
     return setting(partnership, tx).isPresent();
   }
 

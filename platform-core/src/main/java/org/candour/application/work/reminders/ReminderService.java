@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.PrivateTask;
 import org.candour.application.common.command.TenantUser;
@@ -31,10 +33,13 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.learning.LearningRepository;
+import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.messaging.mail.ActionNotifier;
 import org.candour.application.messaging.mail.AssignmentNotifier;
 import org.candour.application.messaging.mail.InvitationLinkIssuer;
+import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.OutboxRepository;
@@ -220,6 +225,8 @@ public record ReminderService(QueryRunner queries) {
     }
     remindOfActions(context, request, recentlyNotified, schedules);
     remindOfTasks(context, request, schedules);
+    remindOfRequests(context, own, schedules);
+    remindOfLearning(context, request, schedules);
   }
 
   /**
@@ -282,6 +289,55 @@ public record ReminderService(QueryRunner queries) {
                       task.caseId(),
                       task.note().about(),
                       occurrence(by.toString(), turn)));
+    }
+  }
+
+  /** Sends reminders of what the user was asked for by name, but not on the day of asking. */
+  private static void remindOfRequests(
+      MailEnqueuer context, TaskQuery own, DueReminderCalculator schedules) {
+    LocalDate today = LondonTime.dayOf(context.now());
+    for (OpenTaskItem item : own.personalRequests()) {
+      Task task = item.task();
+      if (task.dueBefore().isPresent()
+          && !task.isTarget()
+          && task.timing().since().isBefore(today)) {
+        LocalDate by = LondonTime.lastDay(task.dueBefore().get());
+        schedules
+            .dueReminder(schedules.defaultSchedule(), by)
+            .ifPresent(
+                turn ->
+                    context.enqueue(
+                        List.of(own.request().person()),
+                        kind(turn),
+                        item.caseId(),
+                        task.code(),
+                        occurrence(by.toString(), turn)));
+      }
+    }
+  }
+
+  /**
+   * Sends reminders of the bulletins and learning events that the user's agencies have not
+   * answered.
+   */
+  private static void remindOfLearning(
+      MailEnqueuer context, RequestContext request, DueReminderCalculator schedules) {
+    for (SharedLearning item : SharingService.awaiting(request)) {
+      schedules
+          .dueReminder(schedules.defaultSchedule(), item.replyBy())
+          .ifPresent(
+              turn ->
+                  new LearningNotifier(context)
+                      .remind(
+                          context
+                              .tx()
+                              .repository(LearningRepository.class)
+                              .caseOf(context.partnership(), item.id())
+                              .orElseThrow()
+                              .id(),
+                          item.id(),
+                          item.awaited(),
+                          kind(turn) + occurrence(item.replyBy().toString(), turn)));
     }
   }
 

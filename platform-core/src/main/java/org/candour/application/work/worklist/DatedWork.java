@@ -1,6 +1,5 @@
 package org.candour.application.work.worklist;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +66,6 @@ sealed interface DatedWork {
   record Own(RequestContext request, AccessScope scope, List<DueRow> recurring)
       implements DatedWork {
 
-    /** How long before it is due a recurring duty becomes a task. */
-    private static final Duration NOTICE = Duration.ofDays(28);
-
     static Own of(RequestContext request, AccessScope scope) {
       List<String> journals =
           Stream.concat(
@@ -83,7 +79,7 @@ sealed interface DatedWork {
           request,
           scope,
           request.tx().dueDates().ofBodies(request.partnership(), journals).stream()
-              .filter(row -> row.dueAt().isBefore(request.now().plus(NOTICE)))
+              .filter(row -> row.dueAt().isBefore(request.now().plus(DueRow.NOTICE)))
               .filter(new WorkRowMapper(request, scope.responsibleParty())::isOwnRecurring)
               .toList());
     }

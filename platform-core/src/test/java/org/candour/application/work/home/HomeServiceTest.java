@@ -270,7 +270,8 @@ class HomeServiceTest {
             Optional.empty(),
             Optional.empty(),
             "",
-            Optional.empty());
+            Optional.empty(),
+            false);
     db.run(
         tx -> {
           CaseRow withOldTag =

@@ -60,7 +60,10 @@ public record SharedLearningLine(
         (item.isAt(SharedLearning.Stage.PLANNED)
                 ? "Name who will attend the learning event: "
                 : "Confirm that you have briefed your staff: ")
-            + item.title(),
+            + item.title()
+            + " (by "
+            + LondonTime.format(item.replyBy())
+            + ")",
         LearningUrls.shared(item.caller(), item.id()));
   }
 }

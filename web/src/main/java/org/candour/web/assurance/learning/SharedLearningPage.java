@@ -46,7 +46,11 @@ public record SharedLearningPage(
    * @param namesAttendee whether it asks who will attend, rather than who was briefed
    */
   public record Reply(
-      List<Option> agencies, boolean awaited, boolean namesAttendee, List<Option> roles) {}
+      List<Option> agencies,
+      boolean awaited,
+      boolean namesAttendee,
+      List<Option> roles,
+      String by) {}
 
   static SharedLearningPage of(SharedLearning item) {
     String url = LearningUrls.shared(item.caller(), item.id());
@@ -117,7 +121,8 @@ public record SharedLearningPage(
         item.isAt(SharedLearning.Stage.PLANNED),
         Stream.of(AttendeeRole.values())
             .map(role -> new Option(role.name(), role.label()))
-            .toList());
+            .toList(),
+        LondonTime.format(item.replyBy()));
   }
 
   private static List<Link> manage(SharedLearning item, String reference) {

@@ -45,8 +45,8 @@ import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/** Lists the registers, shows one, and opens a matter in it. */
-@Path("p/{partnership}/business")
+/** Shows a register, and opens a matter in it. */
+@Path("p/{partnership}/business/{register}")
 @Controller
 @RequestScoped
 public class MattersController extends AbstractController {
@@ -57,16 +57,6 @@ public class MattersController extends AbstractController {
   public record OpeningView(String type, String action, String back, List<Question> questions) {}
 
   @GET
-  public Response registers() {
-    Caller caller = caller();
-    return PageResponses.show(
-        "matters/business.vm",
-        Page.of(caller, MenuSection.BUSINESS, "Business"),
-        MattersPage.of(caller, matterService.registers(caller.user())));
-  }
-
-  @GET
-  @Path("{register}")
   public Response register(
       @PathParam("register") String type,
       @QueryParam("which") @DefaultValue("open") String which,
@@ -82,7 +72,7 @@ public class MattersController extends AbstractController {
   }
 
   @GET
-  @Path("{register}/open")
+  @Path("open")
   public Response form(
       @PathParam("register") String id, @QueryParam("period") @DefaultValue("") String period) {
     Caller caller = caller();
@@ -91,7 +81,7 @@ public class MattersController extends AbstractController {
   }
 
   @POST
-  @Path("{register}/open")
+  @Path("open")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   public Response open(@PathParam("register") String id, FormData formData) {

@@ -94,8 +94,11 @@ public class ReferralController extends AbstractController {
   private FormFlow flow(ReferralForm form) {
     Caller caller = form.caller();
     Page layout =
-        Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
-            .withBreadcrumbs(Link.to("Refer a case", url(caller)));
+        form.type().isAssurance()
+            ? Page.of(caller, MenuSection.BUSINESS, "Add: " + form.type().name())
+                .withBreadcrumbs(Link.to("Business", Urls.of("p", partnership, "business")))
+            : Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
+                .withBreadcrumbs(Link.to("Refer a case", url(caller)));
 
     return form.flow(layout, url(caller), () -> warnings(form))
         .check(CaseLinkControls::errorsInReferral)

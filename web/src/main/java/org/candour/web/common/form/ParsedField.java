@@ -104,11 +104,7 @@ public record ParsedField(Optional<Value> value, Optional<String> error) {
     if (text.equals(NOT_KNOWN) && offersNotKnown(field)) {
       return of(new Value.NotKnown());
     }
-    return field
-        .kind()
-        .read(text)
-        .map(ParsedField::of)
-        .orElseGet(() -> error(formatMessage(field)));
+    return field.read(text).map(ParsedField::of).orElseGet(() -> error(formatMessage(field)));
   }
 
   /** Whether "not known" is one of the buttons and no framework option has the same id. */

@@ -112,6 +112,7 @@ public class TemplateRenderer {
             ROOT + "worklist/parts.vm",
             ROOT + "meetings/parts.vm",
             ROOT + "matters/parts.vm",
+            ROOT + "business/parts.vm",
             ROOT + "scrutiny/parts.vm",
             ROOT + "audit/parts.vm",
             ROOT + "admin/fields.vm",

@@ -3,7 +3,6 @@ package org.candour.web.reviews.commission;
 import static org.candour.web.common.form.CommandOptionFields.OVERRIDE_REASON;
 import static org.candour.web.common.form.QuestionControls.question;
 import static org.candour.web.reviews.commission.CommissionControls.atAnswers;
-import static org.candour.web.reviews.commission.CommissionControls.optional;
 import static org.candour.web.reviews.commission.CommissionControls.required;
 
 import org.candour.application.common.command.CommissionCommand;
@@ -20,7 +19,7 @@ import org.candour.web.common.form.QuestionControls;
 /** The forms for a written request to the reviewer, and for their reply. */
 record WrittenRequestForms(ReviewerSelection selection) {
   private static final Control<String> REQUEST = message("What do you need from the reviewer?");
-  private static final Control<Value> BY = optional(question("by", "Reply by", FieldKind.DAY));
+  private static final Control<Value> BY = required(question("by", "Reply by", FieldKind.DAY));
   private static final Control<String> REPLY = message("Your reply");
 
   public record ReplyView(FormFrame frame, String request) {}

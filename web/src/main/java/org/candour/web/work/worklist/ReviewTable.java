@@ -57,6 +57,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
       String nationalDue,
       int received,
       int requested,
+      boolean collectedOutside,
       List<Dot> dots,
       Link meeting,
       Link nextTask,
@@ -135,6 +136,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
             .orElse(""),
         progress.returnsReceived(),
         progress.returnsRequested(),
+        progress.returnsOutside(),
         IntStream.range(0, progress.returnsRequested() > MAX_DOTS ? 0 : progress.returnsRequested())
             .mapToObj(i -> new Dot(6 + 15 * i, i < progress.returnsReceived()))
             .toList(),

@@ -15,6 +15,7 @@ import org.candour.engine.progress.ReviewTimeliness;
  * @param returnsRequested the number of agencies in the latest request for returns
  * @param phaseName the framework's name for what the review has become; empty if it has none
  * @param nationalDue the national date of a late referral, while it is earlier than the clock's
+ * @param returnsOutside whether returns were collected before the review was added to the service
  */
 public record ReviewProgressRow(
     String review,
@@ -29,7 +30,8 @@ public record ReviewProgressRow(
     Optional<ClockSnapshot> clock,
     Optional<ReviewTimeliness> timeliness,
     String phaseName,
-    Optional<LocalDate> nationalDue) {
+    Optional<LocalDate> nationalDue,
+    boolean returnsOutside) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue

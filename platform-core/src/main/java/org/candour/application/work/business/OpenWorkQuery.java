@@ -1,0 +1,168 @@
+package org.candour.application.work.business;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.matters.MatterService;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.tasks.TaskOwner;
+
+/** Sorts the open matters and the recurring tasks that are due into groups. */
+record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
+
+  List<GroupWork> groups() {
+    Map<String, ReviewType> types = MatterService.types(request);
+    List<OpenMatter> matters =
+        MatterService.accessible(request).stream()
+            .filter(row -> mayBeOpen(row, types))
+            .flatMap(row -> OpenMatter.of(request, owners, row).stream())
+            .toList();
+    List<DueRow> recurring =
+        request
+            .tx()
+            .dueDates()
+            .ofBodies(
+                request.partnership(),
+                Stream.concat(Stream.of(BodyFile.NO_BODY), owners.bodies().map(BusinessGroup::id))
+                    .map(Ids::ofBody)
+                    .toList());
+
+    Map<BusinessGroup, List<OpenItem>> items = new LinkedHashMap<>();
+    Stream.of(
+            owners.bodies(),
+            types.values().stream().map(owners::of),
+            duties().map(owners::of),
+            owners.scrutineers())
+        .flatMap(groups -> groups)
+        .forEach(group -> items.put(group, new ArrayList<>()));
+    for (OpenMatter matter : matters) {
+      Optional<OpenItem.Due> due =
+          duties()
+              .filter(matter::carriesOut)
+              .flatMap(duty -> due(duty, recurring).stream())
+              .findFirst();
+      items.computeIfAbsent(matter.group(), group -> new ArrayList<>()).add(matter.item(due));
+    }
+    duties()
+        .filter(
+            duty ->
+                follows(owners.of(duty))
+                    && matters.stream().noneMatch(matter -> matter.carriesOut(duty)))
+        .forEach(
+            duty ->
+                due(duty, recurring)
+                    .filter(due -> due.before().isBefore(request.now().plus(DueRow.NOTICE)))
+                    .ifPresent(
+                        due ->
+                            items
+                                .computeIfAbsent(owners.of(duty), group -> new ArrayList<>())
+                                .add(item(duty, due))));
+
+    List<MeetingRow> meetings =
+        request
+            .tx()
+            .meetings()
+            .upcoming(request.partnership(), LondonTime.startOf(owners.authority().day()));
+    return items.entrySet().stream()
+        .map(entry -> work(entry.getKey(), entry.getValue(), meetings, recurring))
+        .sorted(
+            Comparator.comparing(
+                work ->
+                    request.caller().inBusinessUnit()
+                        || !owners.includes(work.group(), request.person())))
+        .toList();
+  }
+
+  /** An action log has no steps, so it is stored as concluded while its actions are open. */
+  private static boolean mayBeOpen(CaseRow row, Map<String, ReviewType> types) {
+    return row.status().equals("open")
+        || (row.status().equals("concluded")
+            && Optional.ofNullable(types.get(row.kind()))
+                .flatMap(ReviewType::matter)
+                .filter(MatterType::holdsMeetingActions)
+                .isPresent());
+  }
+
+  /**
+   * Others cannot open the group's matters, so they could be told that work in hand has not begun.
+   */
+  private boolean follows(BusinessGroup group) {
+    return request.caller().canSeeAccessLog() || owners.includes(group, request.person());
+  }
+
+  private Stream<RecurringDuty> duties() {
+    return owners.framework().duties().values().stream();
+  }
+
+  private Optional<OpenItem.Due> due(RecurringDuty duty, List<DueRow> recurring) {
+    return recurring.stream()
+        .filter(row -> row.step().equals(duty.id()) && !row.state().equals(DueRow.DORMANT))
+        .map(DueRow::dueAt)
+        .min(Comparator.naturalOrder())
+        .map(before -> OpenItem.Due.of(before, false, request));
+  }
+
+  private OpenItem item(RecurringDuty duty, OpenItem.Due due) {
+    return new OpenItem(
+        OpenItem.Kind.RECURRING_TASK,
+        duty.id(),
+        duty.opens()
+            .flatMap(owners.framework()::pathway)
+            .filter(type -> !type.steps().isEmpty())
+            .map(ReviewType::name)
+            .orElse(duty.name()),
+        "Recurring task. With "
+            + owners.nameOf(TaskOwner.of(duty.owner()), Optional.of(duty.owner())),
+        Optional.of(due),
+        Optional.empty());
+  }
+
+  private GroupWork work(
+      BusinessGroup group,
+      List<OpenItem> items,
+      List<MeetingRow> meetings,
+      List<DueRow> recurring) {
+    Optional<MeetingRow> next =
+        meetings.stream()
+            .filter(meeting -> meeting.body().equals(group.id()))
+            .min(Comparator.comparing(MeetingRow::startsAt));
+    String party = new Owner.OfBody(group.id(), group.name()).code();
+    Optional<LocalDate> meetBy =
+        recurring.stream()
+            .filter(
+                row ->
+                    next.isEmpty()
+                        && row.step().equals(RecurringDutyCalculator.MEETING)
+                        && row.responsibleParty().equals(party))
+            .map(row -> LondonTime.lastDay(row.dueAt()))
+            .min(Comparator.naturalOrder());
+    boolean records =
+        group.isBody()
+            && MeetingRecorders.includes(request.person(), group.id(), owners.authority());
+    return new GroupWork(
+        group,
+        owners.holders(group),
+        next,
+        meetBy,
+        records || (group.isBody() && request.caller().scrutineer()),
+        records && !request.caller().closed(),
+        items.stream().sorted(OpenItem.MOST_URGENT).toList());
+  }
+}
