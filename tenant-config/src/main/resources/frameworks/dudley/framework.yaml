@@ -2082,6 +2082,7 @@ reviews:
         duty: Learning added to the partnership's website
         task: Add the learning to the website
         done: Learning added to the website
+        phase: Publication
         who: business-manager
         after: [executive-told]
         publishes:

@@ -225,6 +225,13 @@ class ReviewUnderWayTest {
   }
 
   @Test
+  void tells_lists_that_its_returns_were_collected_outside() {
+    CaseView added = done(add(command("Una Marsh", NOTIFIED, DECIDED)));
+    assertThat(casework.home().view(office.user(ANN)).orElseThrow().reviews().toString())
+        .contains(added.reference(), "returnsOutside=true");
+  }
+
+  @Test
   void takes_no_request_for_returns_that_were_collected_outside() {
     CaseView added = done(add(command("Rae Holt", NOTIFIED)));
     ReturnRequestCommand request =

@@ -106,6 +106,12 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
             .first()
             .getAttribute("href"));
     check("/p/mk-together/business");
+    String records = link("All records of the Assurance Group");
+    check(link("Add business"));
+    page.getByLabel("Assurance risk").check();
+    page.getByLabel("Assurance risk").press("Enter");
+    page.waitForURL("**/business/assurance-risk/open");
+    check(records);
     check(link("Assurance risk register"));
     checkAll(link("Add to the register"), link("Too few health visitors"));
   }

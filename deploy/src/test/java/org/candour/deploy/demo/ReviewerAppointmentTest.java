@@ -292,11 +292,15 @@ class ReviewerAppointmentTest {
     assertThat(casework.commissions().assignedTo(ivo).orElseThrow())
         .extracting(AssignedReview::reference, AssignedReview::requests)
         .containsExactly(tuple(reference, 1));
+    assertThat(casework.home().view(ivo).orElseThrow().tasks().dated())
+        .anyMatch(row -> row.stepName().equals("Reply to a written request"));
     ReplyAsReviewer reply =
         new ReplyAsReviewer(
             REVIEW, review(ivo).commission().unanswered().get(0).asked().place(), "I will.");
     assertThat(refusal(execute(MANAGER, reply))).contains("Only this review’s reviewer");
     done(ivo, reply);
+    assertThat(casework.home().view(ivo).orElseThrow().tasks().dated())
+        .noneMatch(row -> row.stepName().equals("Reply to a written request"));
     assertThat(refusal(execute(ivo, reply))).contains("not waiting for a reply");
   }
 

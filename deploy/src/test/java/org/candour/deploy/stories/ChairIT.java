@@ -109,7 +109,7 @@ class ChairIT extends AbstractUserStory {
     ReceivedEmail waits = mailTo("karen-shaw", path(meeting) + "/minutes");
     karen.opens(waits.link("/minutes"));
     karen.reads("Disagreement settled", "Karen Shaw");
-    karen.page().getByText("Ask for changes").click();
+    karen.expands("Ask for changes");
     karen.answers("reason", "Say that Colin West joined late.");
     karen.presses("Return for changes");
     karen.reads("You have returned the minutes");

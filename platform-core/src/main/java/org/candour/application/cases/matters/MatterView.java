@@ -47,8 +47,11 @@ public record MatterView(
 
   /** The latest answer to one question. */
   public record Answer(Field field, Value value) {
+    /** A document's hash is left to its own page and the history. */
     public String text() {
-      return field.displayText(value);
+      return value instanceof Value.Document document
+          ? "Version " + document.version()
+          : field.displayText(value);
     }
   }
 

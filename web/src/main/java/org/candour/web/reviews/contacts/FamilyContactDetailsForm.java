@@ -8,7 +8,9 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -22,11 +24,15 @@ import org.candour.web.common.form.Question;
 record FamilyContactDetailsForm(ContactsView view, Contact person) {
 
   public record View(
-      FormFrame frame, String person, List<Question> questions, String fingerprints) {}
+      FormFrame frame,
+      String person,
+      List<Question> questions,
+      String fingerprints,
+      boolean usesFamilyAddress) {}
 
   FormFlow flow() {
     return FormFlow.of(this::page)
-        .controls(new ContactQuestions(person.fields()).controls())
+        .controls(new ContactQuestions(fields()).controls())
         .check(data -> merge(data).conflicts(field -> "A colleague"));
   }
 
@@ -47,10 +53,20 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
         : ContactUrls.list(view);
   }
 
+  /** The family record holds a person's address. One that was stored here can still be changed. */
+  private List<Field> fields() {
+    return person.fields().stream()
+        .filter(
+            field ->
+                !field.id().equals(ContactFields.POSTAL_ADDRESS)
+                    || person.detail(field.id()).isPresent())
+        .toList();
+  }
+
   private FormMerge merge(FormData data) {
     Map<String, Value> stored = new HashMap<>(person.details());
     stored.values().removeIf(Value.Erased.class::isInstance);
-    return new FormMerge("", person.fields(), stored, data);
+    return new FormMerge("", fields(), stored, data);
   }
 
   private FormPage page(FormView form) {
@@ -63,7 +79,8 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
         new View(
             new FormFrame(CaseHeader.name(view.caseView()), heading, action, back()),
             ContactLine.title(person),
-            new ContactQuestions(person.fields()).toView(merge.forRedisplay(), form.errors()),
-            merge.shown()));
+            new ContactQuestions(fields()).toView(merge.forRedisplay(), form.errors()),
+            merge.shown(),
+            !person.isPractitioner() && person.detail(ContactFields.POSTAL_ADDRESS).isEmpty()));
   }
 }

@@ -9,11 +9,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,5 +74,13 @@ class MatterPageTest {
     assertThat(html)
         .contains("Invented &lt;b&gt;words")
         .doesNotContain("Who this is about", "Secure your records");
+  }
+
+  @Test
+  void show_a_documents_version_without_its_hash() {
+    Field report =
+        new Field("report", "Report", Optional.empty(), FieldKind.DOCUMENT, List.of(), true);
+    assertThat(new MatterView.Answer(report, new Value.Document(2, 9, "ab".repeat(32))).text())
+        .isEqualTo("Version 2");
   }
 }

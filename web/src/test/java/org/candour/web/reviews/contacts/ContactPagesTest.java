@@ -135,7 +135,10 @@ class ContactPagesTest {
     FamilyContactDetailsForm details =
         new FamilyContactDetailsForm(view, view.contacts().people().get(0));
 
-    assertThat(TestPageRenderer.html(details.flow().show())).contains("value=\"Polish\"");
+    assertThat(TestPageRenderer.html(details.flow().show()))
+        .contains("value=\"Polish\"")
+        .contains("Letters go to the address")
+        .doesNotContain("postal-address");
     assertThat(details.command(formData("telephone", "01632 960 001", "language", "Polish")))
         .isEmpty();
     assertThat(details.command(formData("telephone", "", "language", "Polish")))

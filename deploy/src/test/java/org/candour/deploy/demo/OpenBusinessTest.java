@@ -1,0 +1,142 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.work.business.GroupWork;
+import org.candour.application.work.business.OpenBusinessService;
+import org.candour.application.work.business.OpenItem;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("Open business")
+class OpenBusinessTest {
+  private static final TenantUser MANAGER = LearningFixture.user("mk-together", "grace-adeyemi");
+  private static final TenantUser CHAIR = LearningFixture.user("mk-together", "fiona-garrick");
+  private static final TenantUser DUDLEY = LearningFixture.user("dudley", "angela-dunn");
+  private static final TenantUser SCHOOL = LearningFixture.user("dudley", "peter-lowe");
+
+  private static DemoFixture demo;
+  private static OpenBusinessService business;
+
+  @BeforeAll
+  static void start() throws Exception {
+    demo = DemoFixture.copyOf("dudley", "mk-together");
+    business = demo.casework.openBusiness();
+  }
+
+  @AfterAll
+  static void stop() {
+    demo.close();
+  }
+
+  private static List<GroupWork> groups(TenantUser user) {
+    return business.open(user).orElseThrow().groups();
+  }
+
+  private static List<OpenItem> items(TenantUser user) {
+    return groups(user).stream().flatMap(work -> work.items().stream()).toList();
+  }
+
+  private static OpenItem item(TenantUser user, String group, String title) {
+    return business.records(user, group).orElseThrow().work().items().stream()
+        .filter(item -> item.title().startsWith(title))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void is_listed_once_under_the_group_that_decides_next_or_else_its_owner() {
+    OpenItem escalated = item(MANAGER, "mktsp", "Too few health visitors");
+    assertThat(escalated.detail()).contains("Assurance risk, score", "From the Assurance Group");
+    assertThat(escalated.decidedOn()).isPresent();
+    assertThat(item(MANAGER, "assurance", "Police and council").detail())
+        .endsWith(" to review and score the risk");
+    assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void follows_the_frameworks_order_but_starts_with_a_members_own_group() {
+    assertThat(groups(MANAGER))
+        .extracting(work -> work.group().id())
+        .containsSubsequence("lcrp", "assurance", "safeguarding-scrutineer");
+    assertThat(groups(CHAIR))
+        .extracting(work -> work.group().id())
+        .containsSubsequence("assurance", "lcrp");
+  }
+
+  @Test
+  void shows_only_what_the_reader_may_see() {
+    assertThat(items(CHAIR))
+        .extracting(OpenItem::title)
+        .isNotEmpty()
+        .doesNotContain("Funding for multi-agency training");
+    assertThat(items(MANAGER))
+        .extracting(OpenItem::title)
+        .contains("Funding for multi-agency training");
+    assertThat(item(DUDLEY, "quality-assurance-group", "Neglect of teenagers").detail())
+        .isNotEmpty();
+    assertThat(items(SCHOOL))
+        .extracting(OpenItem::detail)
+        .noneMatch(detail -> detail.contains("Waiting for"));
+    assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isNotEmpty();
+    assertThat(business.records(CHAIR, "lcrp").orElseThrow().minutes()).isEmpty();
+    assertThat(business.records(DUDLEY, "lcrp")).isEmpty();
+  }
+
+  @Test
+  void has_a_recurring_task_that_is_due_until_its_work_is_opened() {
+    new RecurringDutyProjector(demo.installation.store(), demo.cache, demo.clock)
+        .rebuild(MANAGER.partnership());
+    OpenItem task = item(MANAGER, "review-group", "Review Group highlight report");
+    assertThat(task.kind()).isEqualTo(OpenItem.Kind.RECURRING_TASK);
+
+    DemoScriptRunner.requireSuccess(
+        demo.casework
+            .matters()
+            .open(
+                MANAGER,
+                "review-highlight-report",
+                Map.of("title", new Value.Text("This quarter")),
+                CommandOptions.now()));
+
+    assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotContain(task.id());
+    OpenItem report = item(MANAGER, "review-group", "This quarter");
+    assertThat(report.detail()).containsPattern("0 of \\d+ sections written");
+    assertThat(report.due()).isEqualTo(task.due());
+  }
+
+  @Test
+  void offers_an_empty_register_only_for_adding_to() {
+    assertThat(business.records(MANAGER, "assurance").orElseThrow().registers())
+        .extracting(register -> register.type().id())
+        .contains("assurance-risk")
+        .doesNotContain("rough-sleeping-report");
+    assertThat(startable(MANAGER)).contains("rough-sleeping-report");
+  }
+
+  @Test
+  void has_one_way_for_each_user_to_start_an_audit_or_a_course() {
+    assertThat(startable(DUDLEY))
+        .contains("multi-agency-audit", "multi-agency-course")
+        .doesNotContain("case-file-audit", "course-follow-up");
+    assertThat(startable(SCHOOL)).containsExactly("case-file-audit");
+  }
+
+  private static List<String> startable(TenantUser user) {
+    return business.startable(user).stream()
+        .flatMap(group -> group.types().stream())
+        .map(ReviewType::id)
+        .toList();
+  }
+}
