@@ -1,5 +1,10 @@
 package org.candour.deploy.demo;
 
+import org.candour.application.reviews.contacts.ContactLetter;
+import org.candour.domain.time.OnDate;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.application.cases.CaseView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -249,4 +254,14 @@ class DemoDraftsTest {
                 .passages())
         .contains(new Passage.Heading("Response to the terms of reference"));
   }
+
+@Test
+void a_letter_to_the_family_takes_the_planned_publication_date_from_the_record() {
+String reference = reference("Harold Nightingale");
+CaseView view = casework.cases().view(MANAGER, reference).orElseThrow();
+String step = view.assessment().reviews().get(0).type().steps().stream().filter(each -> PublicationRules.of(each).filter(rules -> !rules.toEveryAgency()).isPresent()).findFirst().orElseThrow().id();
+DemoScriptRunner.requireSuccess(casework.cases().execute(MANAGER, reference, new ProgressCommand.PlanDay(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))), CommandOptions.now().withVersionTag(view.tag())));
+
+assertThat(casework.contacts().letter(MANAGER, reference, "relative-1", ContactLetter.PUBLICATION).orElseThrow().toString()).contains("Harold on 18 November 2026").doesNotContain("[date]", "[name]");
+}
 }

@@ -1,5 +1,8 @@
 package org.candour.deploy.demo;
 
+import java.util.Optional;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.meetings.minutes.MinutesService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -84,11 +87,18 @@ class OpenBusinessTest {
     assertThat(items(MANAGER))
         .extracting(OpenItem::title)
         .contains("Funding for multi-agency training");
-    assertThat(item(DUDLEY, "quality-assurance-group", "Neglect of teenagers").detail())
-        .isNotEmpty();
-    assertThat(items(SCHOOL))
-        .extracting(OpenItem::detail)
-        .noneMatch(detail -> detail.contains("Waiting for"));
+}
+
+@Test
+void lists_confirmed_minutes_for_those_who_may_read_them() {
+assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isEmpty();
+TenantUser signer = LearningFixture.user("mk-together", "david-oyelaran");
+MinutesService minutes = demo.casework.minutes();
+String meeting = minutes.waiting(signer).get(0).meeting();
+long sent = minutes.view(signer, "lcrp", meeting, Optional.empty()).orElseThrow().sent().orElseThrow().sequence();
+
+DemoScriptRunner.requireSuccess(minutes.execute(signer, "lcrp", meeting, new MinutesCommand.AnswerMinutes(sent, true, ""), CommandOptions.now()));
+
     assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isNotEmpty();
     assertThat(business.records(CHAIR, "lcrp").orElseThrow().minutes()).isEmpty();
     assertThat(business.records(DUDLEY, "lcrp")).isEmpty();

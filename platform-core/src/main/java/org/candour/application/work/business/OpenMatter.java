@@ -157,7 +157,7 @@ record OpenMatter(
     return sectionsWritten()
         .or(() -> ScrutinyAuditService.progress(request, opened))
         .or(this::agenciesAwaited)
-        .or(() -> matter.nextTask().map(this::describe))
+        .or(() -> matter.nextTask().filter(task -> !awaitsMeeting(task)).map(this::describe))
         .or(
             () ->
                 Optional.of(matter.openActions())
@@ -196,7 +196,10 @@ record OpenMatter(
                     + Plural.count(step.agencies().size(), "agency", "agencies"));
   }
 
-  private String describe(Task task) {
+  /** The row gives the meeting's date instead. */
+private boolean awaitsMeeting(Task task) { return task.kind() == Task.Kind.DECIDE_AT_MEETING && task.isAhead(request.now()); }
+
+private String describe(Task task) {
     // An older framework may name the step only as a noun.
     if (nextStep().filter(step -> step.step().name().equals(task.name())).isPresent()) {
       return task.name() + ": with " + ownerOf(task);
@@ -205,9 +208,7 @@ record OpenMatter(
   }
 
   private String ownerOf(Task task) {
-    return task.kind() == Task.Kind.DECIDE_AT_MEETING && task.isAhead(request.now())
-        ? "the group"
-        : owners.nameOf(
+    return owners.nameOf(
             task.owner(), nextStep().flatMap(step -> step.takenBy(visible.assessment().facts())));
   }
 

@@ -1,5 +1,8 @@
 package org.candour.web.cases.overview;
 
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.ReviewStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -83,4 +86,12 @@ class MatterPageTest {
     assertThat(new MatterView.Answer(report, new Value.Document(2, 9, "ab".repeat(32))).text())
         .isEqualTo("Version 2");
   }
+
+@Test
+void give_a_published_audit_its_furthest_phase_although_returns_are_outstanding() {
+ReviewStatus audit = CasePageFixture.matters().filter(fixture -> fixture.type.audit().isPresent() && fixture.type.step("on-website").isPresent()).findFirst().orElseThrow().view().assessment().matter().orElseThrow();
+List<StepStatus> steps = audit.type().steps().stream().map(step -> StepStatus.withoutDetails(step, step.id().equals("returns") ? StepStatus.State.OPEN : StepStatus.State.MET, List.of())).toList();
+
+assertThat(ReviewProgress.phaseOf(audit.with(steps))).contains("Publication");
+}
 }
