@@ -11,7 +11,8 @@ changes: >-
   become guidance. A case has one due date, the next panel in the calendar. No one is asked to confirm what the record shows: that
   chronologies were combined, that a review was carried out, or what the attached terms of reference say. One notice gives the findings
   to the Board and the Implementation and Training Sub Groups. Further meetings and taking the learning forward are guidance, not tasks.
-  The referral asks the child's name first. No decision, endorsement or statutory notice is removed.
+  The referral asks the child's name first. A review in another form has a report, findings and an action plan, as a learning review does.
+  No decision, endorsement or statutory notice is removed.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -756,36 +757,9 @@ reviews:
         after one of: [{ method-endorsed: endorsed }, { chair-decision: other-form }]
         rule: ST-I-04
         set by case: The policy does not set a deadline.
-        guidance: ["Follow the methodology that the Independent Chair agreed. An independent author or chair may be commissioned."]
+        guidance: ["Follow the methodology that the Independent Chair agreed. An independent author or chair may be commissioned.", "The report, findings and action plan then follow the steps of a learning review."]
         asks:
           independent-lead: { name: Who is the independent author or chair?, hint: Leave this blank if none has been commissioned., takes: person }
-      other-publication:
-        duty: Publication of the review considered
-        task: Consider whether to publish the review
-        done: Publication of the review considered
-        who: board-chair
-        after: [other-review-started]
-        newly required: yes
-        rule: ST-P-02
-        says: The Board does not have to publish a review in another form, but may choose to.
-        cites: Policy, Referrals
-        level: refuse
-        assumed: The Independent Chair records the Board's choice.
-        answers: { publish: Publish it, withhold: Do not publish it }
-        guidance: ["The Board does not have to publish this review, but may choose to in the spirit of openness."]
-        asks:
-          publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-P-02 }
-        set by case: The policy does not set a deadline.
-      other-published:
-        duty: Review published
-        task: Publish the review
-        done: Review published
-        who: head-of-safeguarding
-        stage: Publication
-        after: [{ other-publication: publish }]
-        rule: ST-P-02
-        publishes: { as: review }
-        set by case: The policy does not set a deadline.
       agency-checks:
         duty: Agency checks completed
         task: Confirm whether your agency was involved
@@ -933,10 +907,10 @@ reviews:
         done: Draft report submitted
         who: head-of-safeguarding
         stage: Review
-        after: [discussion]
+        after one of: [discussion, other-review-started]
         newly required: yes
         rule: ST-G-09
-        guidance: ["Set out the key findings, any good practice, and what practice needs to change and how. The report is not published."]
+        guidance: ["Set out the key findings, any good practice, and what practice needs to change and how. The report of a Multi-Agency Learning Review is not published."]
         asks:
           review-report:
             name: Review report or case summary
@@ -970,7 +944,7 @@ reviews:
         makes: recommendations
         in place of: [what-must-change, how]
         each says how: yes
-        phase: Multi-Agency Learning Review, findings
+        phase: Learning review, findings
         stage: Review
         after: [discussion, { malr-sign-off: signed-off }]
         rule: ST-I-07
@@ -1035,13 +1009,41 @@ reviews:
         level: remind
         tells: training-sub-group
         replaced by: the record
+      other-publication:
+        duty: Publication of the review considered
+        task: Consider whether to publish the review
+        done: Publication of the review considered
+        who: board-chair
+        after: [{ malr-sign-off: signed-off }]
+        after one of: [other-review-started]
+        newly required: yes
+        rule: ST-P-02
+        says: The Board does not have to publish a review in another form, but may choose to.
+        cites: Policy, Referrals
+        level: refuse
+        assumed: The Independent Chair records the Board's choice.
+        answers: { publish: Publish it, withhold: Do not publish it }
+        guidance: ["The Board does not have to publish this review, but may choose to in the spirit of openness."]
+        asks:
+          publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-P-02 }
+        set by case: The policy does not set a deadline.
+      other-published:
+        duty: Review published
+        task: Publish the review
+        done: Review published
+        who: head-of-safeguarding
+        stage: Publication
+        after: [{ other-publication: publish }]
+        rule: ST-P-02
+        publishes: { as: review, document: review-report }
+        set by case: The policy does not set a deadline.
       action-plan-circulated:
         duty: Action plan circulated
         task: Circulate the action plan
         done: Action plan circulated
         who: performance-manager
         makes: actions
-        phase: Multi-Agency Learning Review, action plan
+        phase: Learning review, action plan
         stage: Actions
         after: [findings]
         rule: ST-N-01
@@ -1205,21 +1207,28 @@ reviews:
       for each: year
       year begins: April
       document: period-report
+      strapline: How we worked together to safeguard children, and what we learnt
+      parts:
+        work: { name: Our priorities and partners }
+        children: { name: "Children: reviews and learning", about: children, introduction: "When a child dies or is seriously harmed, and abuse or neglect is known or suspected, we look at what can be learnt." }
+        actions: { name: Actions and money }
+        listening: { name: "Families' views, audits and training" }
       sections:
-        partners: { name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
-        scrutiny-themes: { name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
-        effect: { name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: [impact, training] }
-        little-progress: { name: Priorities with little progress, hint: "Say why, and what will be done." }
-        incidents: { name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
-        child-reviews: { name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], optional: yes }
-        decisions: { name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: actions }
-        voices: { name: The views of children and families, hint: Say how their views were sought and used. }
-        money: { name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
-        education: { name: How education is represented }
-        information: { name: Use of data and information sharing }
         scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: board-chair }
-        arrangements: { name: Changes to the published arrangements, optional: yes }
-        reforms: { name: National reforms carried out, optional: yes }
+        little-progress: { part: work, name: Priorities with little progress, hint: "Say why, and what will be done." }
+        partners: { part: work, name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        education: { part: work, name: How education is represented }
+        information: { part: work, name: Use of data and information sharing }
+        arrangements: { part: work, name: Changes to the published arrangements, optional: yes }
+        reforms: { part: work, name: National reforms carried out, optional: yes }
+        incidents: { part: children, name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
+        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews], optional: yes }
+        decisions: { part: actions, name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: [actions, impact] }
+        open-actions: { part: actions, name: What we still have to do, hint: Summarise any intended action that the lists cannot quote., shows: [overdue actions, intended actions], optional: yes }
+        money: { part: actions, name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
+        voices: { part: listening, name: The views of children and families, hint: Say how their views were sought and used. }
+        scrutiny-themes: { part: listening, name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
+        effect: { part: listening, name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: training }
 
   decision-audit:
     name: Audit of decisions

@@ -17,7 +17,7 @@ record PeriodReportValidator(
     } else if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireDraft(saved.section());
       if (isForScrutineer(saved.section())) {
-        if (!context.isScrutineer()) {
+        if (!context.authority().scrutinises(context.proposal().by().person())) {
           result.addViolation(
               Reason.authority("Only the scrutineer can write this section.")
                   .withRemedy("Request it from them."));
@@ -67,7 +67,7 @@ record PeriodReportValidator(
       result.addViolation(
           Reason.input("author", "Select a person with a role in the partnership."));
     }
-    if (isForScrutineer(request.section()) && !context.authority().isScrutineer(request.author())) {
+    if (isForScrutineer(request.section()) && !context.authority().scrutinises(request.author())) {
       result.addViolation(
           Reason.input("author", "Select the scrutineer. Nobody else can write this section."));
     }
@@ -80,7 +80,10 @@ record PeriodReportValidator(
     return status
         .template()
         .section(id)
-        .filter(section -> section.isForScrutineer(context.framework().scrutinyPosts()))
+        .filter(
+            section ->
+                section.isForScrutineer(
+                    context.framework().scrutinyPosts(), context.framework().matterTypes()))
         .isPresent();
   }
 }
