@@ -1,10 +1,5 @@
 package org.candour.deploy.demo;
 
-import org.candour.application.reviews.contacts.ContactLetter;
-import org.candour.domain.time.OnDate;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.domain.pathway.PublicationRules;
-import org.candour.application.cases.CaseView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -15,6 +10,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
@@ -22,15 +18,19 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.documents.CommentTask;
 import org.candour.engine.documents.Comments;
 import org.junit.jupiter.api.AfterAll;
@@ -255,13 +255,34 @@ class DemoDraftsTest {
         .contains(new Passage.Heading("Response to the terms of reference"));
   }
 
-@Test
-void a_letter_to_the_family_takes_the_planned_publication_date_from_the_record() {
-String reference = reference("Harold Nightingale");
-CaseView view = casework.cases().view(MANAGER, reference).orElseThrow();
-String step = view.assessment().reviews().get(0).type().steps().stream().filter(each -> PublicationRules.of(each).filter(rules -> !rules.toEveryAgency()).isPresent()).findFirst().orElseThrow().id();
-DemoScriptRunner.requireSuccess(casework.cases().execute(MANAGER, reference, new ProgressCommand.PlanDay(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))), CommandOptions.now().withVersionTag(view.tag())));
+  @Test
+  void a_letter_to_the_family_takes_the_planned_publication_date_from_the_record() {
+    String reference = reference("Harold Nightingale");
+    CaseView view = casework.cases().view(MANAGER, reference).orElseThrow();
+    String step =
+        view.assessment().reviews().get(0).type().steps().stream()
+            .filter(
+                each ->
+                    PublicationRules.of(each).filter(rules -> !rules.toEveryAgency()).isPresent())
+            .findFirst()
+            .orElseThrow()
+            .id();
+    DemoScriptRunner.requireSuccess(
+        casework
+            .cases()
+            .execute(
+                MANAGER,
+                reference,
+                new ProgressCommand.PlanDay(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))),
+                CommandOptions.now().withVersionTag(view.tag())));
 
-assertThat(casework.contacts().letter(MANAGER, reference, "relative-1", ContactLetter.PUBLICATION).orElseThrow().toString()).contains("Harold on 18 November 2026").doesNotContain("[date]", "[name]");
-}
+    assertThat(
+            casework
+                .contacts()
+                .letter(MANAGER, reference, "relative-1", ContactLetter.PUBLICATION)
+                .orElseThrow()
+                .toString())
+        .contains("Harold on 18 November 2026")
+        .doesNotContain("[date]", "[name]");
+  }
 }

@@ -1,15 +1,15 @@
 package org.candour.deploy.demo;
 
-import java.util.Optional;
-import org.candour.application.common.command.MinutesCommand;
-import org.candour.application.meetings.minutes.MinutesService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.work.business.GroupWork;
 import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.business.OpenItem;
@@ -87,17 +87,29 @@ class OpenBusinessTest {
     assertThat(items(MANAGER))
         .extracting(OpenItem::title)
         .contains("Funding for multi-agency training");
-}
+  }
 
-@Test
-void lists_confirmed_minutes_for_those_who_may_read_them() {
-assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isEmpty();
-TenantUser signer = LearningFixture.user("mk-together", "david-oyelaran");
-MinutesService minutes = demo.casework.minutes();
-String meeting = minutes.waiting(signer).get(0).meeting();
-long sent = minutes.view(signer, "lcrp", meeting, Optional.empty()).orElseThrow().sent().orElseThrow().sequence();
+  @Test
+  void lists_confirmed_minutes_for_those_who_may_read_them() {
+    assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isEmpty();
+    TenantUser signer = LearningFixture.user("mk-together", "david-oyelaran");
+    MinutesService minutes = demo.casework.minutes();
+    String meeting = minutes.waiting(signer).get(0).meeting();
+    long sent =
+        minutes
+            .view(signer, "lcrp", meeting, Optional.empty())
+            .orElseThrow()
+            .sent()
+            .orElseThrow()
+            .sequence();
 
-DemoScriptRunner.requireSuccess(minutes.execute(signer, "lcrp", meeting, new MinutesCommand.AnswerMinutes(sent, true, ""), CommandOptions.now()));
+    DemoScriptRunner.requireSuccess(
+        minutes.execute(
+            signer,
+            "lcrp",
+            meeting,
+            new MinutesCommand.AnswerMinutes(sent, true, ""),
+            CommandOptions.now()));
 
     assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isNotEmpty();
     assertThat(business.records(CHAIR, "lcrp").orElseThrow().minutes()).isEmpty();

@@ -115,7 +115,9 @@ class RequestRemindersTest {
   void in_a_matter_speaks_of_no_case_or_family() throws Exception {
     try (LearningFixture fixture = new LearningFixture()) {
       fixture.open(DUDLEY, "jo-stanton");
-      fixture.run(DUDLEY, """
+      fixture.run(
+          DUDLEY,
+          """
           - { matter: multi-agency-audit, answers: { title: Neglect, audit-of: child, scope: Teenagers, timescale: A year, deadline: T+15 } }
           - { do: record-audit-subject, name: Kai Brennan, born: P14Y3M2D }
           - { do: name-agencies, review: review-1, agencies: [west-midlands-police] }

@@ -197,9 +197,11 @@ record OpenMatter(
   }
 
   /** The row gives the meeting's date instead. */
-private boolean awaitsMeeting(Task task) { return task.kind() == Task.Kind.DECIDE_AT_MEETING && task.isAhead(request.now()); }
+  private boolean awaitsMeeting(Task task) {
+    return task.kind() == Task.Kind.DECIDE_AT_MEETING && task.isAhead(request.now());
+  }
 
-private String describe(Task task) {
+  private String describe(Task task) {
     // An older framework may name the step only as a noun.
     if (nextStep().filter(step -> step.step().name().equals(task.name())).isPresent()) {
       return task.name() + ": with " + ownerOf(task);
@@ -209,7 +211,7 @@ private String describe(Task task) {
 
   private String ownerOf(Task task) {
     return owners.nameOf(
-            task.owner(), nextStep().flatMap(step -> step.takenBy(visible.assessment().facts())));
+        task.owner(), nextStep().flatMap(step -> step.takenBy(visible.assessment().facts())));
   }
 
   private Optional<OpenItem.Due> firstActionDue() {

@@ -1,8 +1,5 @@
 package org.candour.web.cases.overview;
 
-import org.candour.engine.progress.ReviewProgress;
-import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.assessment.ReviewStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -15,6 +12,9 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -87,11 +87,29 @@ class MatterPageTest {
         .isEqualTo("Version 2");
   }
 
-@Test
-void give_a_published_audit_its_furthest_phase_although_returns_are_outstanding() {
-ReviewStatus audit = CasePageFixture.matters().filter(fixture -> fixture.type.audit().isPresent() && fixture.type.step("on-website").isPresent()).findFirst().orElseThrow().view().assessment().matter().orElseThrow();
-List<StepStatus> steps = audit.type().steps().stream().map(step -> StepStatus.withoutDetails(step, step.id().equals("returns") ? StepStatus.State.OPEN : StepStatus.State.MET, List.of())).toList();
+  @Test
+  void give_a_published_audit_its_furthest_phase_although_returns_are_outstanding() {
+    ReviewStatus audit =
+        CasePageFixture.matters()
+            .filter(
+                fixture ->
+                    fixture.type.audit().isPresent() && fixture.type.step("on-website").isPresent())
+            .findFirst()
+            .orElseThrow()
+            .view()
+            .assessment()
+            .matter()
+            .orElseThrow();
+    List<StepStatus> steps =
+        audit.type().steps().stream()
+            .map(
+                step ->
+                    StepStatus.withoutDetails(
+                        step,
+                        step.id().equals("returns") ? StepStatus.State.OPEN : StepStatus.State.MET,
+                        List.of()))
+            .toList();
 
-assertThat(ReviewProgress.phaseOf(audit.with(steps))).contains("Publication");
-}
+    assertThat(ReviewProgress.phaseOf(audit.with(steps))).contains("Publication");
+  }
 }
