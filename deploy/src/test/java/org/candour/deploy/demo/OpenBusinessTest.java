@@ -1,5 +1,7 @@
 package org.candour.deploy.demo;
 
+import java.time.LocalDate;
+import org.candour.domain.time.OnDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -129,7 +131,7 @@ class OpenBusinessTest {
             .open(
                 MANAGER,
                 "review-highlight-report",
-                Map.of("title", new Value.Text("This quarter")),
+                Map.of("title", new Value.Text("This quarter"), "period-date", new Value.Moment(new OnDate(LocalDate.of(2026, 4, 1)))),
                 CommandOptions.now()));
 
     assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotContain(task.id());

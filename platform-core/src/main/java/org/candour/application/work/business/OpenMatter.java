@@ -1,5 +1,7 @@
 package org.candour.application.work.business;
 
+import org.candour.engine.meetings.DutyWork;
+import org.candour.application.common.store.DueRow;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -69,13 +71,10 @@ record OpenMatter(
         .orElseGet(() -> owners.of(matter.type()));
   }
 
-  /**
-   * Whether it is the work that a recurring task asks for. A report that has been sent no longer
-   * is.
-   */
-  boolean carriesOut(RecurringDuty duty) {
-    return duty.opens().equals(Optional.of(matter.type().id()))
-        && report().filter(PeriodReportStatus::sent).isEmpty();
+  /** Whether it is the work under way for this deadline of a recurring task. */
+boolean carriesOut(DueRow deadline) {
+return Optional.ofNullable(owners.framework().duties().get(deadline.step())).flatMap(RecurringDuty::opens).equals(Optional.of(matter.type().id()))
+&& DutyWork.of(visible.assessment(), visible.journal()).filter(work -> work.isUnderWayFor(LondonTime.lastDay(deadline.dueAt()))).isPresent();
   }
 
   /** Returns its row, which takes the date of its recurring task if its next step has none. */

@@ -53,27 +53,14 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
         .flatMap(groups -> groups)
         .forEach(group -> items.put(group, new ArrayList<>()));
     for (OpenMatter matter : matters) {
-      Optional<OpenItem.Due> due =
-          duties()
-              .filter(matter::carriesOut)
-              .flatMap(duty -> due(duty, recurring).stream())
-              .findFirst();
+      Optional<OpenItem.Due> due = earliest(recurring.stream().filter(matter::carriesOut));
       items.computeIfAbsent(matter.group(), group -> new ArrayList<>()).add(matter.item(due));
     }
-    duties()
-        .filter(
-            duty ->
-                follows(owners.of(duty))
-                    && matters.stream().noneMatch(matter -> matter.carriesOut(duty)))
-        .forEach(
-            duty ->
-                due(duty, recurring)
-                    .filter(due -> due.before().isBefore(request.now().plus(DueRow.NOTICE)))
-                    .ifPresent(
-                        due ->
-                            items
-                                .computeIfAbsent(owners.of(duty), group -> new ArrayList<>())
-                                .add(item(duty, due))));
+List<DueRow> notStarted = recurring.stream().filter(row -> !row.state().equals(DueRow.DORMANT) && row.dueAt().isBefore(request.now().plus(DueRow.NOTICE)) && matters.stream().noneMatch(matter -> matter.carriesOut(row))).toList();
+for (RecurringDuty duty : owners.framework().duties().values()) {
+BusinessGroup owner = owners.of(duty);
+earliest(notStarted.stream().filter(row -> row.step().equals(duty.id()) && follows(owner))).ifPresent(due -> items.computeIfAbsent(owner, group -> new ArrayList<>()).add(item(duty, due)));
+}
 
     List<MeetingRow> meetings =
         request
@@ -111,9 +98,7 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
     return owners.framework().duties().values().stream();
   }
 
-  private Optional<OpenItem.Due> due(RecurringDuty duty, List<DueRow> recurring) {
-    return recurring.stream()
-        .filter(row -> row.step().equals(duty.id()) && !row.state().equals(DueRow.DORMANT))
+  private Optional<OpenItem.Due> earliest(Stream<DueRow> deadlines) { return deadlines
         .map(DueRow::dueAt)
         .min(Comparator.naturalOrder())
         .map(before -> OpenItem.Due.of(before, false, request));

@@ -32,7 +32,7 @@ class ParsedFieldTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"many", "1.5", "1,000", "+1", "9223372036854775808", "not-known"})
+  @ValueSource(strings = {"many", "1.5", "1,00", "85%", "+1", "9223372036854775808", "not-known"})
   void rejects_any_other_number(String text) {
     assertEquals(
         ParsedField.error("“How many?” must be a whole number"), read(FieldKind.NUMBER, text));
