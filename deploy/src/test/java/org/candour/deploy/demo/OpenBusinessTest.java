@@ -1,9 +1,8 @@
 package org.candour.deploy.demo;
 
-import java.time.LocalDate;
-import org.candour.domain.time.OnDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.business.OpenItem;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.OnDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -131,7 +131,11 @@ class OpenBusinessTest {
             .open(
                 MANAGER,
                 "review-highlight-report",
-                Map.of("title", new Value.Text("This quarter"), "period-date", new Value.Moment(new OnDate(LocalDate.of(2026, 4, 1)))),
+                Map.of(
+                    "title",
+                    new Value.Text("This quarter"),
+                    "period-date",
+                    new Value.Moment(new OnDate(LocalDate.of(2026, 4, 1)))),
                 CommandOptions.now()));
 
     assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotContain(task.id());

@@ -1,7 +1,5 @@
 package org.candour.application.work.business;
 
-import org.candour.engine.meetings.DutyWork;
-import org.candour.application.common.store.DueRow;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +10,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.DueRow;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.RecurringDuty;
@@ -26,6 +25,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.tasks.Task;
@@ -72,9 +72,13 @@ record OpenMatter(
   }
 
   /** Whether it is the work under way for this deadline of a recurring task. */
-boolean carriesOut(DueRow deadline) {
-return Optional.ofNullable(owners.framework().duties().get(deadline.step())).flatMap(RecurringDuty::opens).equals(Optional.of(matter.type().id()))
-&& DutyWork.of(visible.assessment(), visible.journal()).filter(work -> work.isUnderWayFor(LondonTime.lastDay(deadline.dueAt()))).isPresent();
+  boolean carriesOut(DueRow deadline) {
+    return Optional.ofNullable(owners.framework().duties().get(deadline.step()))
+            .flatMap(RecurringDuty::opens)
+            .equals(Optional.of(matter.type().id()))
+        && DutyWork.of(visible.assessment(), visible.journal())
+            .filter(work -> work.isUnderWayFor(LondonTime.lastDay(deadline.dueAt())))
+            .isPresent();
   }
 
   /** Returns its row, which takes the date of its recurring task if its next step has none. */

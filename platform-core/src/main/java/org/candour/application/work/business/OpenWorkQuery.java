@@ -56,11 +56,20 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
       Optional<OpenItem.Due> due = earliest(recurring.stream().filter(matter::carriesOut));
       items.computeIfAbsent(matter.group(), group -> new ArrayList<>()).add(matter.item(due));
     }
-List<DueRow> notStarted = recurring.stream().filter(row -> !row.state().equals(DueRow.DORMANT) && row.dueAt().isBefore(request.now().plus(DueRow.NOTICE)) && matters.stream().noneMatch(matter -> matter.carriesOut(row))).toList();
-for (RecurringDuty duty : owners.framework().duties().values()) {
-BusinessGroup owner = owners.of(duty);
-earliest(notStarted.stream().filter(row -> row.step().equals(duty.id()) && follows(owner))).ifPresent(due -> items.computeIfAbsent(owner, group -> new ArrayList<>()).add(item(duty, due)));
-}
+    List<DueRow> notStarted =
+        recurring.stream()
+            .filter(
+                row ->
+                    !row.state().equals(DueRow.DORMANT)
+                        && row.dueAt().isBefore(request.now().plus(DueRow.NOTICE))
+                        && matters.stream().noneMatch(matter -> matter.carriesOut(row)))
+            .toList();
+    for (RecurringDuty duty : owners.framework().duties().values()) {
+      BusinessGroup owner = owners.of(duty);
+      earliest(notStarted.stream().filter(row -> row.step().equals(duty.id()) && follows(owner)))
+          .ifPresent(
+              due -> items.computeIfAbsent(owner, group -> new ArrayList<>()).add(item(duty, due)));
+    }
 
     List<MeetingRow> meetings =
         request
@@ -98,7 +107,8 @@ earliest(notStarted.stream().filter(row -> row.step().equals(duty.id()) && follo
     return owners.framework().duties().values().stream();
   }
 
-  private Optional<OpenItem.Due> earliest(Stream<DueRow> deadlines) { return deadlines
+  private Optional<OpenItem.Due> earliest(Stream<DueRow> deadlines) {
+    return deadlines
         .map(DueRow::dueAt)
         .min(Comparator.naturalOrder())
         .map(before -> OpenItem.Due.of(before, false, request));
