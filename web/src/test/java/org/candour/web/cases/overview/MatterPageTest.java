@@ -9,11 +9,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,5 +77,39 @@ class MatterPageTest {
     assertThat(html)
         .contains("Invented &lt;b&gt;words")
         .doesNotContain("Who this is about", "Secure your records");
+  }
+
+  @Test
+  void show_a_documents_version_without_its_hash() {
+    Field report =
+        new Field("report", "Report", Optional.empty(), FieldKind.DOCUMENT, List.of(), true);
+    assertThat(new MatterView.Answer(report, new Value.Document(2, 9, "ab".repeat(32))).text())
+        .isEqualTo("Version 2");
+  }
+
+  @Test
+  void give_a_published_audit_its_furthest_phase_although_returns_are_outstanding() {
+    ReviewStatus audit =
+        CasePageFixture.matters()
+            .filter(
+                fixture ->
+                    fixture.type.audit().isPresent() && fixture.type.step("on-website").isPresent())
+            .findFirst()
+            .orElseThrow()
+            .view()
+            .assessment()
+            .matter()
+            .orElseThrow();
+    List<StepStatus> steps =
+        audit.type().steps().stream()
+            .map(
+                step ->
+                    StepStatus.withoutDetails(
+                        step,
+                        step.id().equals("returns") ? StepStatus.State.OPEN : StepStatus.State.MET,
+                        List.of()))
+            .toList();
+
+    assertThat(ReviewProgress.phaseOf(audit.with(steps))).contains("Publication");
   }
 }
