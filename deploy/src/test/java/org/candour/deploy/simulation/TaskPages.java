@@ -21,6 +21,7 @@ final class TaskPages {
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();
       case ANSWER_CHALLENGE -> new ChallengeWork(visit).answer();
       case RELEASE -> new PublicationWork(visit).advance();
+      case ANSWER_REQUEST -> throw new AssertionError("No written requests are sent.");
       case COMMENT -> new DocumentWork(visit).comment();
       case ANSWER_COMMENTS -> new DocumentWork(visit).answerComments();
       case WRITE_SECTION ->

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -43,6 +44,15 @@ final class AuditCheck implements SemanticChecks.Check {
                 "audit.answered at",
                 "answered at: " + audit.returns(),
                 "anything but a duty of each involved agency that has no options, required questions or manager’s approval"));
+      }
+      if (audit.report().isPresent()
+          && AuditReportTemplate.of(type).filter(AuditReportTemplate::completesStep).isEmpty()) {
+        found.add(
+            conflict(
+                path,
+                "audit.report",
+                "report: " + audit.report().get(),
+                "anything but a document of one owner’s duty that has no options, and whose other required questions take text"));
       }
       if (Set.copyOf(audit.grades()).size() < Math.max(2, audit.grades().size())
           && audit.questions().stream()
