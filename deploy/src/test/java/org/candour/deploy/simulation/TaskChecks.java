@@ -71,7 +71,7 @@ record TaskChecks(World world) implements Observer {
   }
 
   private static boolean outlivesReview(CaseState state, Task task) {
-    return state
+    return task.kind() == Task.Kind.ANSWER_CHALLENGE || state
         .step(task)
         .filter(step -> step.step().guard().evenWhenClosed() || step.owedAfterDecision())
         .isPresent();

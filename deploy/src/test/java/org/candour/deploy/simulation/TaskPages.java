@@ -1,12 +1,19 @@
 package org.candour.deploy.simulation;
 
+import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.tasks.Task;
 /** Does a task on the page that it leads to. It follows the web module's {@code TaskLinks}. */
 final class TaskPages {
   private TaskPages() {}
 
   /** Returns what the person did. */
   static String perform(Visit visit) {
-    return switch (visit.task().kind()) {
+    // A page shows any challenge that its work has to wait for.
+if (visit.task().kind() != Task.Kind.ANSWER_CHALLENGE && visit.view().challenges().stream().anyMatch(VisibleChallenge::canAnswer)) {
+new ChallengeWork(visit).answer();
+return perform(visit.reloaded());
+}
+return switch (visit.task().kind()) {
       case DO, CHECK_DELIVERY, APPROVE -> new StepWork(visit).perform();
       case CONFIRM_DETAILS -> new StepWork(visit).confirmDetails();
       case RECHECK -> new StepWork(visit).reconsider();
