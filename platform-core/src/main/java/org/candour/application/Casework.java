@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharingService;
@@ -73,6 +74,7 @@ import org.candour.application.reviews.contacts.ContactService;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.reviews.reports.ReportService;
+import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.reminders.NoticeService;
 import org.candour.application.work.reminders.ReminderService;
@@ -156,6 +158,11 @@ public class Casework {
   @Produces
   public MatterService matters() {
     return new MatterService(cases(), queries);
+  }
+
+  @Produces
+  public OpenBusinessService openBusiness() {
+    return new OpenBusinessService(queries);
   }
 
   @Produces
@@ -290,6 +297,11 @@ public class Casework {
   @Produces
   public AuditService audits() {
     return new AuditService(runner, queries);
+  }
+
+  @Produces
+  public AuditReportService auditReports() {
+    return new AuditReportService(runner, queries, cases());
   }
 
   @Produces
