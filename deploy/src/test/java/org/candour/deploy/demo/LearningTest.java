@@ -767,26 +767,16 @@ class LearningTest {
 
   @Test
   void managers_get_their_own_questions_after_the_participants() {
-    String reference = course(3, "P1M");
+    String reference = course(3, "P2M26D");
     LearningCommand managers =
         new LearningCommand.SendSurvey(REVIEW, SurveyAudience.MANAGERS, true);
     assertThat(refusal(execute(TRAINER, reference, managers))).contains("Survey of participants");
-    CaseLearning early =
-        done(
-            execute(
-                TRAINER,
-                reference,
-                new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, true)));
-    assertThat(
-            early
-                .caseView()
-                .history()
-                .get(early.caseView().history().size() - 1)
-                .verdict()
-                .marks()
-                .toString())
-        .as("sent before three months")
-        .contains("DU-H-22");
+    LearningCommand participants =
+        new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, true);
+    assertThat(refusal(execute(TRAINER, reference, participants))).contains("too early");
+    assertThat(refusal(execute(MANAGER, reference, participants))).contains("too early");
+    fixture.pass(Duration.ofDays(7));
+    done(execute(TRAINER, reference, participants));
 
     List<SurveyLinkIssuer.Issued> links = done(execute(TRAINER, reference, managers)).links();
     assertThat(links)

@@ -35,6 +35,7 @@ import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -43,6 +44,7 @@ import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Strictness;
 
 /** Carries out one command on a case that the caller has opened. */
 record LearningCommandHandler(
@@ -301,6 +303,19 @@ record LearningCommandHandler(
     }
     if (step.state() == StepStatus.State.WAITS) {
       throw RollbackException.refused(step.waitsFor());
+    }
+    Optional<DeadlineCalculation> earliest =
+        step.due().stream()
+            .flatMap(due -> due.opens().stream())
+            .filter(opens -> opens.tooEarly(context.happened()))
+            .findFirst();
+    if (earliest.isPresent()
+        && step.state() == StepStatus.State.OPEN
+        && options.strictness() == Strictness.FULL) {
+      throw refusal(
+          Reason.input(
+              "audience",
+              "It is too early for this survey. Send it from " + earliest.get().date() + "."));
     }
     return step.state() == StepStatus.State.OPEN
         ? new CommandContext(context.request(), options.reportedAt(context.happened()))
