@@ -163,6 +163,33 @@ paths:
         "400": { $ref: "#/components/responses/BadInput" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
+  /partnerships/{partnership}/groups:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listOpenBusiness
+      tags: [matters]
+      summary: List the open work of each group
+      responses:
+        "200":
+          description: Every group in the policy's order, but a member's own first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OpenBusiness" }
+  /partnerships/{partnership}/groups/{body}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: body, in: path, required: true, description: The id of a body or role in the list of groups., schema: { type: string } }
+    get:
+      operationId: getGroupRecords
+      tags: [matters]
+      summary: Get all of a group's records
+      responses:
+        "200":
+          description: Its open work, registers, minutes and recurring tasks.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/GroupRecords" }
   /partnerships/{partnership}/matters:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -684,6 +711,23 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/challenges:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listChallenges
+      tags: [cases]
+      summary: List the scrutineer's challenges in a case
+      description: >
+        Includes those raised by sending a report back or responding to a decision. To answer one, send `answer-challenge`
+        to the case with its `place`.
+      responses:
+        "200":
+          description: The challenges that the caller may read, oldest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Challenges" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1854,6 +1898,29 @@ components:
         outcome: { description: The id of the option that was decided. }
         returnsRequested: { description: The number of agencies in the latest request for returns. }
         phase: { description: "What the review has become, such as a practice review that is being drafted." }
+    OpenBusiness:
+      x-record: org.candour.api.work.business.GroupsResponse
+    BusinessGroup:
+      x-record: org.candour.api.work.business.GroupsResponse$Group
+      properties:
+        holders: { description: The names of those who hold the role. Empty for a body. }
+        meetBy: { description: "When the policy next requires a meeting, if none is booked." }
+    BusinessGroupMeeting:
+      x-record: org.candour.api.work.business.GroupsResponse$Meeting
+    OpenBusinessItem:
+      x-record: org.candour.api.work.business.GroupsResponse$Item
+      properties:
+        reference: { description: Present for a matter. }
+        duty: { description: Present for a recurring task. }
+    StartableBusiness:
+      x-record: org.candour.api.work.business.GroupsResponse$Startable
+      properties:
+        matter: { description: "Whether it is opened in a register, rather than referred as a case." }
+    GroupRecords:
+      x-record: org.candour.api.work.business.GroupRecordsResponse
+      properties:
+        registers: { description: The ids of its registers that hold something. }
+        minutes: { description: "The meetings that have confirmed minutes, newest first." }
     Registers:
       x-record: org.candour.api.cases.matters.RegistersResponse
     RegisterSummary:
@@ -2626,9 +2693,21 @@ components:
           properties:
             do: { type: string, enum: [note-scrutiny] }
             note: { type: string, enum: [observation, challenge, finding] }
+            about:
+              description: What a challenge is about, as either a decision's or document's step or a report's section. By default, the whole case.
+              type: object
+              required: [review]
+              properties:
+                review: { type: string }
+                step: { type: string }
+                section: { type: string }
             text: { type: string, maxLength: 20000 }
+    Challenges:
+      x-record: org.candour.api.assurance.scrutiny.ChallengesResponse
+    Challenge:
+      x-record: org.candour.api.assurance.scrutiny.ChallengesResponse$Item
     AnswerChallenge:
-      description: Responds to a scrutineer's challenge. Business unit only.
+      description: Answers a scrutineer's challenge. For its subject's authors, the decision makers and the business unit.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

@@ -60,6 +60,10 @@ final class CanaryAudits {
         entries,
         "{'do': 'update-audit-concern', 'concern': %s, 'action': '$AUDIT_CONCERN_ACTION'}",
         concern);
+    audit.post(
+        Role.UNIT,
+        audit.caseUrl() + "/audit/report/sections/analysis",
+        "{'text': '$AUDIT_REPORT_TEXT'}");
     return audit;
   }
 

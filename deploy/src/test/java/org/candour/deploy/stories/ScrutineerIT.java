@@ -39,7 +39,7 @@ class ScrutineerIT extends AbstractUserStory {
     job("Compare partnerships");
     imran.goesTo("Compare");
 
-    imran.reads("The commonest concern is");
+    imran.reads("The commonest concern");
     job("");
     imran.readsNothingOf("Dudley");
     imran.follows("MK Together");
@@ -73,7 +73,7 @@ class ScrutineerIT extends AbstractUserStory {
   private static void isAnswered(BrowserUser grace, String aCase) {
     grace.page().navigate(aCase + "/scrutiny");
     grace.page().locator("textarea").first().fill("The family owns their home.");
-    grace.press("Record the response");
+    grace.press("Send answer");
     grace.assertShows("The family owns their home.");
   }
 

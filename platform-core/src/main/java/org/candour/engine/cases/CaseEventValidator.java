@@ -51,7 +51,6 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigrationValidator;
 import org.candour.engine.files.AttachmentValidator;
-import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
@@ -99,6 +98,7 @@ public final class CaseEventValidator {
     ReviewEventValidator.requireReaderOfFacts(event, context, readership, result);
     AnsweredDeadlineValidator.validate(event, context, result);
     dispatch(event, context, caseFile, readership, result);
+    new OpenChallengeValidator(context, result).validate(event);
     new PublicationValidator(context, caseFile, readership, result).validateEffectOf(event);
   }
 
@@ -133,11 +133,7 @@ public final class CaseEventValidator {
     } else if (event instanceof PublicationEvent publicationEvent) {
       new PublicationValidator(context, caseFile, readership, result).validate(publicationEvent);
     } else if (event instanceof ReportEvent reportEvent) {
-      PeriodReportStatus.of(context.assessment(), caseFile.journal())
-          .ifPresentOrElse(
-              status -> new PeriodReportValidator(status, context, result).validate(reportEvent),
-              () ->
-                  new ReportValidator(context, caseFile, readership, result).validate(reportEvent));
+      ReportValidator.validate(reportEvent, context, caseFile, readership, result);
     } else if (event instanceof CommentEvent commentEvent) {
       new CommentValidator(context, caseFile, result).validate(commentEvent);
     } else if (event instanceof LearningEvent learningEvent) {

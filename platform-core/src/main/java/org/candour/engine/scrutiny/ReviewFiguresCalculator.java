@@ -31,14 +31,14 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.CaseAssessor;
-import org.candour.engine.cases.ScrutinyValidator;
+import org.candour.engine.challenges.Challenge;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 import org.candour.engine.validation.Journal;
@@ -60,7 +60,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
       return List.of();
     }
     Journal journal = caseFile.journal().asOf(now);
-    int challenges = ScrutinyValidator.countUnanswered(journal);
+    List<Challenge> challenges = Challenges.in(caseFile, assessment).open();
     return assessment.reviews().stream()
         .map(r -> of(r, assessment, entriesOf(r, journal), challenges))
         .toList();
@@ -75,7 +75,10 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   }
 
   private ReviewFigures of(
-      ReviewStatus review, Assessment assessment, List<KnownEntry> entries, int challenges) {
+      ReviewStatus review,
+      Assessment assessment,
+      List<KnownEntry> entries,
+      List<Challenge> challenges) {
     Facts facts = assessment.facts();
     return new ReviewFigures(
         assessment.reference().orElse(""),
@@ -99,14 +102,21 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
             Concern.EXTENDED,
             days(entries, k -> k.isActive() && k.event() instanceof Extended),
             Concern.UNANSWERED,
-            Collections.nCopies(
-                challenges
-                    + count(
-                        review.steps(),
-                        s ->
-                            s.state() == StepStatus.State.RETURNED
-                                || InvitedReconsideration.isChallenge(s)),
-                review.opened().day())));
+            Collections.nCopies(countUnanswered(review, challenges), review.opened().day())));
+  }
+
+  /** A decision that the scrutineer sent back is already among the challenges. */
+  private static int countUnanswered(ReviewStatus review, List<Challenge> open) {
+    Predicate<StepStatus> challenged =
+        step ->
+            open.stream()
+                .anyMatch(
+                    challenge ->
+                        !challenge.isNote() && challenge.concerns(review.review(), step.step()));
+    return count(open, challenge -> challenge.concerns(review.review()))
+        + count(
+            review.steps(),
+            step -> step.state() == StepStatus.State.RETURNED && !challenged.test(step));
   }
 
   private static <T> int count(List<T> all, Predicate<T> condition) {

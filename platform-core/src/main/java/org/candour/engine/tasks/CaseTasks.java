@@ -36,6 +36,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         new DocumentTasks(caseFile, assessment)
             .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
     Map<String, Task> byCode = new LinkedHashMap<>();
+    new ChallengeTasks(caseFile, assessment).all().forEach(task -> byCode.put(task.code(), task));
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {
@@ -131,6 +132,9 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   }
 
   private boolean holdsRole(Task task, ReviewStatus review, PersonId person, Authority authority) {
+    if (task.kind() == Task.Kind.ANSWER_REQUEST) {
+      return new ReviewRoles(caseFile, review).isReviewer(person, authority);
+    }
     Optional<Owner> role =
         review
             .step(task.step())

@@ -49,27 +49,43 @@ public record Task(
     CONFIRM_DETAILS,
     /** Checking an entry that broke a rule, or that a correction has undermined. */
     RECHECK,
+    ANSWER_CHALLENGE,
     SIGN_OFF_REPORT,
     CHANGE_REPORT,
     WRITE_SECTION,
     /** Confirming, changing or releasing a publication. */
     RELEASE,
     COMMENT,
-    ANSWER_COMMENTS;
+    ANSWER_COMMENTS,
+    /** The reviewer's reply to a written request. */
+    ANSWER_REQUEST;
 
     /** Whether it is work on a step of the pathway, rather than on a document or an entry. */
     public boolean isStep() {
       return switch (this) {
         case RECHECK,
+            ANSWER_CHALLENGE,
             SEND_PACK,
             SIGN_OFF_REPORT,
             CHANGE_REPORT,
             WRITE_SECTION,
             RELEASE,
             COMMENT,
-            ANSWER_COMMENTS ->
+            ANSWER_COMMENTS,
+            ANSWER_REQUEST ->
             false;
         default -> true;
+      };
+    }
+
+    /**
+     * Whether one person asked another for it: to approve, change, write or comment on something.
+     */
+    public boolean isPersonalRequest() {
+      return switch (this) {
+        case SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION, RELEASE, COMMENT, ANSWER_REQUEST ->
+            true;
+        default -> false;
       };
     }
 

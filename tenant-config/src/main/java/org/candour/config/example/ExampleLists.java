@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -16,6 +17,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepItems.ForEach;
@@ -45,7 +47,8 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     ACCEPTED_ACTION,
     COMPLETED_ACTION,
     IMPROVED_RESULT,
-    UNCHANGED_RESULT;
+    UNCHANGED_RESULT,
+    FINDING_OF_GOOD_PRACTICE;
 
     String keyword() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -78,6 +81,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
                   Map.of(ContactFields.PROMISE, INVENTED)));
       case SUBJECT -> new ExampleAudit(runner, action).addSubject();
       case URGENT_CONCERN -> new ExampleAudit(runner, action).raiseConcern();
+      case FINDING_OF_GOOD_PRACTICE -> findGoodPractice();
       case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
       case ACCEPTED_ACTION ->
@@ -90,6 +94,22 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
       case IMPROVED_RESULT -> check(ImpactChecked.Result.IMPROVED);
       case UNCHANGED_RESULT -> check(ImpactChecked.Result.UNCHANGED);
     }
+  }
+
+  private void findGoodPractice() {
+    String finding = new UUID(0, count(LearningEvent.FindingRecorded.class)).toString();
+    submit(
+        new LearningEvent.FindingRecorded(
+            runner.review(action), finding, Map.of(LearningEvent.FINDING, INVENTED)));
+    submit(
+        new LearningEvent.FindingClassified(
+            runner.review(action),
+            finding,
+            List.of(run().caseFile().frameworks().themes(run().today()).all().get(0).id()),
+            true,
+            false,
+            false,
+            List.of()));
   }
 
   /** Gives a step the plan that it agrees, unless the example leaves out a question it replaces. */

@@ -37,8 +37,10 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Strictness;
 
 /**
  * Drafts, edits and sends the reports on a year or quarter. A report is started by opening its
@@ -198,6 +200,20 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   /** Saving a section that a colleague has saved in the meantime gives {@link Outcome.Changed}. */
   public Outcome<PeriodReportView> execute(
       TenantUser user, ReportKey key, PeriodReportCommand command, CommandOptions options) {
+    return execute(
+        user,
+        key,
+        command,
+        options,
+        report -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
+  }
+
+  private <T> Outcome<T> execute(
+      TenantUser user,
+      ReportKey key,
+      PeriodReportCommand command,
+      CommandOptions options,
+      Function<LocatedReport, T> result) {
     Optional<String> reference =
         queries.find(
             user,
@@ -211,26 +227,37 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         command,
         options,
         reference,
-        context -> write(context, key, command),
-        replyKey -> view(user, key));
+        context -> write(context, key, command, result),
+        replyKey -> read(user, key, result));
   }
 
-  private static CommandRunner.Written<PeriodReportView> write(
-      CommandContext context, ReportKey key, PeriodReportCommand command) {
+  /** Runs a command without drafting the tables afterwards, which is most of the cost. */
+  public Outcome<Summary> save(
+      TenantUser user, ReportKey key, PeriodReportCommand command, CommandOptions options) {
+    return execute(user, key, command, options, PeriodReportService::summary);
+  }
+
+  private static <T> CommandRunner.Written<T> write(
+      CommandContext context,
+      ReportKey key,
+      PeriodReportCommand command,
+      Function<LocatedReport, T> result) {
     LocatedReport report = require(context.request(), key);
     LocatedReport.Matter matter = started(report);
-    Optional<JournalEvent> event = eventFor(report, matter.status(), command);
+    Optional<JournalEvent> event = eventFor(report, matter.status(), command, result);
     if (event.isPresent()) {
       new CaseCommandHandler(context)
           .append(matter.row(), matter.loaded().journal(), List.of(event.get()));
     }
-    PeriodReportView after =
-        new PeriodReportViewBuilder(require(context.request(), key)).view(DraftPurpose.READER);
+    T after = result.apply(require(context.request(), key));
     return new CommandRunner.Written<>(after, matter.row().reference());
   }
 
   private static Optional<JournalEvent> eventFor(
-      LocatedReport report, PeriodReportStatus status, PeriodReportCommand command) {
+      LocatedReport report,
+      PeriodReportStatus status,
+      PeriodReportCommand command,
+      Function<LocatedReport, ?> current) {
     String review = status.matter().review();
     if (command instanceof PeriodReportCommand.RequestSection request) {
       return Optional.of(
@@ -246,9 +273,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         return Optional.empty();
       }
       SectionedDocument.requireRevision(
-          status.revision(write.section()),
-          write.revision(),
-          () -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
+          status.revision(write.section()), write.revision(), () -> current.apply(report));
     }
     return Optional.of(
         new ReportEvent.ReportSectionSaved(
@@ -273,6 +298,11 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     Optional<ReportDispatch> dispatch = read(user, key, ReportDispatch::of);
     if (dispatch.isEmpty()) {
       return new Outcome.NotFound<>("report");
+    }
+    // Checked before the PDF is attached, and also when the business unit sends it for its owner.
+    int challenges = read(user, key, LocatedReport::countOpenChallenges).orElse(0);
+    if (challenges > 0 && options.strictness() == Strictness.FULL) {
+      return new Outcome.Refused<>(List.of(Challenges.refusal(challenges)));
     }
     List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
     return refusal.isEmpty()
