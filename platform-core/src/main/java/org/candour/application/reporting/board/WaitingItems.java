@@ -88,7 +88,7 @@ final class WaitingItems {
   }
 
   /** A decision, and the code of whoever makes it. */
-  record Decision(String owner, ReviewSummary review, BoardOverview.Item unnamed) {
+  record Decision(ReviewSummary review, String owner, BoardOverview.Item unnamed) {
     /** Returns it as an item. A matter is named by its title, and a case only by its reference. */
     BoardOverview.Item item(Quotations quotations) {
       String name =
@@ -158,7 +158,7 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
         .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
-        .map(step -> new Decision(step.owner().code(), review, item(review, task, step)));
+        .map(step -> new Decision(review, step.owner().code(), item(review, task, step)));
   }
 
   private static BoardOverview.Item item(ReviewSummary review, Task task, Step step) {
