@@ -14,6 +14,7 @@ import java.util.List;
 public record ReportBlock(
     String id, Passage passage, int level, String number, boolean keepWithNext) {
   private static final int SHORT_TEXT = 1_200;
+  private static final int SHORT_TABLE = 450;
   private static final int SHORT_LIST = 10;
 
   static List<ReportBlock> of(List<Passage> all) {
@@ -50,7 +51,7 @@ public record ReportBlock(
   private static boolean hasContent(Passage passage, boolean numbered) {
     return passage instanceof Passage.Contents
         ? numbered
-        : BookletHtmlBuilder.texts(passage).anyMatch(text -> !text.isBlank());
+        : PlainPassages.texts(passage).anyMatch(text -> !text.isBlank());
   }
 
   /** A table with only a header row is not a table to a screen reader. */
@@ -92,7 +93,8 @@ public record ReportBlock(
 
   private static boolean isShort(Passage passage) {
     PrintSize size = PrintSize.of(List.of(passage));
-    return size.characters() <= SHORT_TEXT && size.rows() <= SHORT_LIST;
+    return size.characters() <= (size.rows() > 0 ? SHORT_TABLE : SHORT_TEXT)
+        && size.rows() <= SHORT_LIST;
   }
 
   /** The text of a chapter or heading, without its number. Empty for other kinds. */

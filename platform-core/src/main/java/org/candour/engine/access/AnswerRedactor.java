@@ -19,6 +19,7 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
@@ -289,7 +290,9 @@ final class AnswerRedactor {
     if (event instanceof ReportEvent report) {
       return assessment
           .review(report.review())
-          .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers))
+          .filter(
+              review ->
+                  ReportAccess.quotesRestrictedPaper(review, papers) || hidesAuditReport(review))
           .isPresent();
     }
     if (event instanceof FileAttached file) {
@@ -302,6 +305,13 @@ final class AnswerRedactor {
         .flatMap(review -> PaperSource.stepOf(event).map(step -> new ReviewStepKey(review, step)))
         .map(hidden::contains)
         .orElse(false);
+  }
+
+  /** An audit's report can be written before its step begins, when its paper is not yet listed. */
+  private boolean hidesAuditReport(ReviewStatus review) {
+    return AuditReportTemplate.of(review.type())
+        .filter(report -> hidden.contains(new ReviewStepKey(review.review(), report.step().id())))
+        .isPresent();
   }
 
   /** People can always see their own answers and those of their agency. */

@@ -120,7 +120,7 @@ final class StepItemsCheck implements SemanticChecks.Check {
     }
     // A list completes these steps without a form, so a compulsory question would never be asked.
     boolean withoutForm =
-        items.forEach().isPresent()
+        items.forEach().filter(list -> list != ForEach.GOOD_PRACTICE).isPresent()
             || items.fills(Makes.FAMILY_CONTACT)
             || items.concernsLearning();
     return withoutForm

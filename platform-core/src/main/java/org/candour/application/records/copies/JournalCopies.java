@@ -19,7 +19,9 @@ import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -28,6 +30,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -161,8 +164,12 @@ final class JournalCopies {
             .map(answer -> original(entry(answer.place())).sequence())
             .collect(Collectors.toSet());
     Map<String, Long> sections = new HashMap<>();
+    boolean audit = journal.stream().anyMatch(entry -> entry.event() instanceof AuditEvent);
+    boolean listedChanged = false;
     Optional<JournalEntry> document = Optional.empty();
     for (JournalEntry entry : journal) {
+      listedChanged |=
+          audit && changed.contains(entry.sequence()) && isListedInAuditReport(entry.event());
       if (entry.event() instanceof ReportEvent.ReportSectionSaved saved) {
         sections.put(saved.section(), entry.sequence());
       } else if (entry.event() instanceof FileEvent.FileAttached file
@@ -170,6 +177,7 @@ final class JournalCopies {
         document = Optional.of(entry);
       } else if (entry.event() instanceof ReportEvent.ReportFiguresFrozen
           && (changed.contains(entry.sequence())
+              || listedChanged
               || !Collections.disjoint(changed, sections.values()))) {
         document
             .filter(
@@ -178,6 +186,13 @@ final class JournalCopies {
             .ifPresent(file -> addFile(file, "Stored PDF of the report"));
       }
     }
+  }
+
+  private static boolean isListedInAuditReport(JournalEvent event) {
+    return event instanceof ReviewEvent.ReviewOpened
+        || event instanceof AuditEvent.AuditQuestionsSet
+        || event instanceof LearningEvent.FindingRecorded
+        || event instanceof ActionPlanEvent;
   }
 
   void eraseFiles(Predicate<JournalEvent> isCopy, Function<JournalEntry, String> title) {

@@ -8,6 +8,8 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import org.candour.application.assurance.audit.AuditService;
+import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.documents.DocumentService;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ReportTabController extends AbstractController {
+  @Inject AuditService auditService;
   @Inject DocumentService documentService;
   @Inject CommissionService commissionService;
   @Inject PublicationService publicationService;
@@ -44,6 +47,8 @@ public class ReportTabController extends AbstractController {
         ReportTabPage.of(
             documents,
             commissionService.view(user(), reference).orElseThrow(NotFoundException::new),
-            publicationService.viewWithoutSearch(user(), reference)));
+            publicationService.viewWithoutSearch(user(), reference),
+            AuditView.auditIn(view).isPresent()
+                && auditService.view(user(), reference).filter(AuditView::hasReport).isPresent()));
   }
 }
