@@ -71,10 +71,11 @@ record TaskChecks(World world) implements Observer {
   }
 
   private static boolean outlivesReview(CaseState state, Task task) {
-    return state
-        .step(task)
-        .filter(step -> step.step().guard().evenWhenClosed() || step.owedAfterDecision())
-        .isPresent();
+    return task.kind() == Task.Kind.ANSWER_CHALLENGE
+        || state
+            .step(task)
+            .filter(step -> step.step().guard().evenWhenClosed() || step.owedAfterDecision())
+            .isPresent();
   }
 
   private static List<String> outstanding(ReviewStatus review) {
