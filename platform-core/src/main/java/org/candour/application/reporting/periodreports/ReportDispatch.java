@@ -1,5 +1,6 @@
 package org.candour.application.reporting.periodreports;
 
+import org.candour.application.reviews.reports.PaperDispatch;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,13 +31,10 @@ import org.candour.domain.rule.Reason;
  * A report that is about to be sent for approval, or the reasons why it cannot be. It is prepared
  * in a transaction and sent outside it, because printing and storing a file are slow.
  */
-record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
+record ReportDispatch(List<Reason> refusal, Optional<PaperDispatch> ready) {
 
   static final Reason NOT_STARTED =
       Reason.integrity("review", "This report has not been started.").withRemedy("Start it first.");
-
-  /** The paper, where it is attached and on what basis the step is recorded. */
-  record Ready(GeneratedPaper paper, AttachmentTarget.InCase target, CommandOptions options) {}
 
   static ReportDispatch of(LocatedReport report) {
     Optional<Step> step = report.template().draftingStep(report.type());
@@ -75,23 +73,8 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
     return new ReportDispatch(
         List.of(),
         Optional.of(
-            new Ready(
-                PeriodReportPaper.of(view, LetterheadService.printed(report.request()), false),
-                new AttachmentTarget.InCase(
-                    matter.row().reference(),
-                    Optional.of(
-                        new ReviewStepKey(matter.status().matter().review(), step.get().id())),
-                    Optional.empty(),
-                    Optional.of(report.template().document())),
-                owner
-                    ? CommandOptions.now()
-                    : new CommandOptions(
-                        EntryBasis.REPORT,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()))));
-  }
+new PaperDispatch(PeriodReportPaper.of(view, LetterheadService.printed(report.request()), false), matter.row().reference(), new ReviewStepKey(matter.status().matter().review(), step.get().id()), report.template().document(), owner)));
+}
 
   private static ReportDispatch refused(Reason reason) {
     return new ReportDispatch(List.of(reason), Optional.empty());
@@ -103,35 +86,6 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
     if (ready.isEmpty()) {
       return refusal;
     }
-    AttachmentTarget.InCase target = ready.get().target();
-    Outcome<?> outcome;
-    try {
-      ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-      new PdfPrinter().print(ready.get().paper(), pdf);
-      IncomingFile file =
-          new IncomingFile(
-              ready.get().paper().fileName() + ".pdf", new ByteArrayInputStream(pdf.toByteArray()));
-      outcome = attachments.attach(user, target, file, options.forFollowUp());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    if (outcome instanceof Outcome.Done<?>) {
-      ReviewStepKey step = target.of().orElseThrow();
-      outcome =
-          cases.execute(
-              user,
-              target.reference(),
-              new ProgressCommand.DoStep(
-                  step.review(), step.step(), Optional.empty(), Optional.empty(), Map.of()),
-              ready.get().options().with(options.strictness()));
-    }
-    if (outcome instanceof Outcome.Refused<?> refused) {
-      return refused.reasons();
-    }
-    return outcome instanceof Outcome.Done<?>
-        ? List.of()
-        : List.of(
-            Reason.integrity(
-                "review", "The report changed while it was being sent. Send it again."));
-  }
-}
+List<Reason> refused = ready.get().attach(user, attachments, options);
+return refused.isEmpty() ? ready.get().complete(user, cases, Map.of(), options) : refused;
+}}
