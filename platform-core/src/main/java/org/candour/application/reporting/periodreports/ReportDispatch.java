@@ -1,10 +1,5 @@
 package org.candour.application.reporting.periodreports;
 
-import org.candour.application.reviews.reports.PaperDispatch;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,17 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.PdfPrinter;
-import org.candour.domain.journal.EntryBasis;
+import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -73,8 +62,13 @@ record ReportDispatch(List<Reason> refusal, Optional<PaperDispatch> ready) {
     return new ReportDispatch(
         List.of(),
         Optional.of(
-new PaperDispatch(PeriodReportPaper.of(view, LetterheadService.printed(report.request()), false), matter.row().reference(), new ReviewStepKey(matter.status().matter().review(), step.get().id()), report.template().document(), owner)));
-}
+            new PaperDispatch(
+                PeriodReportPaper.of(view, LetterheadService.printed(report.request()), false),
+                matter.row().reference(),
+                new ReviewStepKey(matter.status().matter().review(), step.get().id()),
+                report.template().document(),
+                owner)));
+  }
 
   private static ReportDispatch refused(Reason reason) {
     return new ReportDispatch(List.of(reason), Optional.empty());
@@ -86,6 +80,7 @@ new PaperDispatch(PeriodReportPaper.of(view, LetterheadService.printed(report.re
     if (ready.isEmpty()) {
       return refusal;
     }
-List<Reason> refused = ready.get().attach(user, attachments, options);
-return refused.isEmpty() ? ready.get().complete(user, cases, Map.of(), options) : refused;
-}}
+    List<Reason> refused = ready.get().attach(user, attachments, options);
+    return refused.isEmpty() ? ready.get().complete(user, cases, Map.of(), options) : refused;
+  }
+}
