@@ -180,7 +180,7 @@ class BoardOverviewTest {
                 reference,
                 new ActionCommand.AgreeActions(
                     "review-1", Optional.empty(), Optional.empty(), Optional.empty(), actions),
-                CommandOptions.now()));
+                CommandOptions.now().confirmingMatches("The owner must know whom to write to.")));
     fixture.advance(Duration.ofDays(1));
     String risk =
         fixture
