@@ -42,13 +42,26 @@ record ActionWork(Visit visit) {
     }
     if (step.items().fills(StepItems.Makes.ACTIONS)) {
       for (ActionPlan.Recommendation recommendation : plan.unanswered()) {
-        visit.execute(
-            new ActionCommand.AgreeActions(
-                review,
-                Optional.empty(),
-                Optional.of(recommendation.recommendation()),
-                Optional.empty(),
-                List.of(action())));
+        ActionCommand.AgreeActions.Agreed agreed = action();
+        List<ActionStatus> all =
+            visit
+                .execute(
+                    new ActionCommand.AgreeActions(
+                        review,
+                        Optional.empty(),
+                        Optional.of(recommendation.recommendation()),
+                        Optional.empty(),
+                        List.of(agreed)))
+                .assessment()
+                .plan()
+                .actions();
+        visit
+            .world()
+            .tally()
+            .agreed(
+                visit.reference(),
+                all.get(all.size() - 1).action(),
+                new TalliedAction(agreed.agency(), visit.today(), agreed.by()));
       }
     }
   }
@@ -77,6 +90,7 @@ record ActionWork(Visit visit) {
         visit.execute(
             new ActionCommand.RecordImpact(
                 action.action(), result, Answers.TEXT, Optional.empty()));
+        visit.world().tally().action(visit.reference(), action.action()).checked(visit.today());
       } else if (!checks && action.state().isOpen() && action.acceptedAt().isEmpty()) {
         report(
             visit.world(),
@@ -92,12 +106,18 @@ record ActionWork(Visit visit) {
   /** Its owner reports on an action, or the business unit answers that report. */
   static String advance(
       World world, Plot plot, TenantUser user, String reference, ActionStatus action) {
+    TalliedAction tallied = world.tally().action(reference, action.action());
     if (action.state().isOpen()) {
       ActionPlanEvent.ActionReported.Progress progress =
           world.dice().oneIn(6)
               ? ActionPlanEvent.ActionReported.Progress.CANNOT
               : ActionPlanEvent.ActionReported.Progress.DONE;
       report(world, user, reference, action, progress);
+      tallied.became(
+          progress == ActionPlanEvent.ActionReported.Progress.DONE
+              ? TalliedAction.State.DONE
+              : TalliedAction.State.DROPPED,
+          world.clock().today());
       return progress.name();
     }
     boolean accepts = !plot.setback();
@@ -112,6 +132,9 @@ record ActionWork(Visit visit) {
                     new ActionCommand.AnswerAction(
                         action.action(), accepts, Optional.of(Answers.TEXT)),
                     options));
+    if (!accepts) {
+      tallied.became(TalliedAction.State.OPEN, world.clock().today());
+    }
     return accepts ? "accepted" : "sent back";
   }
 

@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +20,17 @@ import org.candour.engine.underway.UnderWayCase;
 import org.candour.engine.underway.UnderWayOutline;
 
 /** Invents what was done in a review before it was added to the service. */
-record EarlierWork(World world, Plot plot, ReferralCommand.Refer referral) {
-  static EarlierWork of(World world, Plot plot, ReviewType type) {
+record EarlierWork(World world, Plot plot, ReferralCommand.Refer referral, LocalDate received) {
+  static EarlierWork of(World world, Plot plot, ReviewType type, LocalDate received) {
     return new EarlierWork(
         world,
         plot,
         new ReferralCommand.Refer(
             type.id(),
             world.dice().pick(world.cast().agencies()),
-            world.answers().facts(world.framework(), type),
-            answers(world, new UnderWayOutline(world.framework(), type).referralQuestions())));
+            new Answers(world.dice(), received).facts(world.framework(), type),
+            answers(world, new UnderWayOutline(world.framework(), type).referralQuestions())),
+        received);
   }
 
   private static Map<String, Value> answers(World world, List<Field> fields) {
@@ -46,16 +48,23 @@ record EarlierWork(World world, Plot plot, ReferralCommand.Refer referral) {
   }
 
   /** Adds the review with these steps done, and returns its reference. */
-  String add(List<PastStep> done) {
+  String add(List<PastStep> done, Optional<String> continues) {
     return Attempts.submit(
             options ->
-                world.casework().underWay().add(world.cast().manager(), command(done), options))
+                world
+                    .casework()
+                    .underWay()
+                    .add(world.cast().manager(), command(done, continues), options))
         .reference();
   }
 
   private Optional<PastStep> after(List<PastStep> done) {
     UnderWayCase soFar =
-        world.casework().underWay().preview(world.cast().manager(), command(done)).orElseThrow();
+        world
+            .casework()
+            .underWay()
+            .preview(world.cast().manager(), command(done, Optional.empty()))
+            .orElseThrow();
     return soFar.outline().steps().stream()
         .filter(
             listed ->
@@ -84,8 +93,7 @@ record EarlierWork(World world, Plot plot, ReferralCommand.Refer referral) {
         answers(world, listed.questions()));
   }
 
-  private AddReviewUnderWay command(List<PastStep> done) {
-    return new AddReviewUnderWay(
-        referral, world.clock().today(), done, List.of(), Optional.empty());
+  private AddReviewUnderWay command(List<PastStep> done, Optional<String> continues) {
+    return new AddReviewUnderWay(referral, received, done, List.of(), continues);
   }
 }

@@ -5,13 +5,14 @@ import org.candour.engine.tasks.Task;
 
 /** Watches a simulation, to check it or to count what happens in it. */
 interface Observer {
+  Observer NONE = new Observer() {};
 
   /** The case was referred or has changed, or time has passed. */
-  void changed(CaseState state);
+  default void changed(CaseState state) {}
 
   /** A person has read their list, and opened the case. */
-  void opened(TaskList list, CaseView view);
+  default void opened(TaskList list, CaseView view) {}
 
   /** The task's owner has done it. */
-  void performed(Task task, CaseState before, CaseState after);
+  default void performed(Task task, CaseState before, CaseState after) {}
 }

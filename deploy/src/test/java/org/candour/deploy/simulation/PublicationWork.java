@@ -48,6 +48,7 @@ record PublicationWork(Visit visit) {
                 false,
                 address,
                 visit.answers(release.questions(visit.facts()), option)));
+        visit.world().tally().diary(visit.reference()).released(visit.step(), visit.today());
         yield "released";
       }
     };

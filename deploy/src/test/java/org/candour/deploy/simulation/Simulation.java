@@ -2,21 +2,26 @@ package org.candour.deploy.simulation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.PastStep;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.tasks.Task;
 
@@ -69,18 +74,28 @@ final class Simulation {
   /** Adds a review that has already got so far, as a share of its steps. */
   void bringIn(ReviewType type, double share) {
     Plot plot = new Plot(world.dice(), Plot.Depth.DEEP);
-    EarlierWork earlier = EarlierWork.of(world, plot, type);
+    EarlierWork earlier = EarlierWork.of(world, plot, type, world.clock().today());
     List<PastStep> all = earlier.steps();
     List<PastStep> done = all.subList(0, (int) (all.size() * share));
     // Their subjects share a name, so two from one day would be refused as duplicates.
-    String reference = earlier.add(done);
+    LiveCase added = begin(earlier.add(done, Optional.empty()), plot, type, earlier.received());
     world.clock().advance(Duration.ofDays(1));
-    LiveCase added = new LiveCase(reference, plot);
-    live.add(added);
+
     note(added, "Added as " + type.id() + " after " + done.stream().map(PastStep::step).toList());
   }
 
-  void refer(ReviewType type, Plot.Depth depth) {
+  /** Continues an imported review as a case, which then counts in its place. */
+  void takeOver(PastReview past) {
+    TalliedReview imported = world.tally().review(past.reference());
+    Plot plot = new Plot(world.dice(), Plot.Depth.SHALLOW);
+    String reference =
+        EarlierWork.of(world, plot, imported.type, imported.received)
+            .add(List.of(), Optional.of(past.id()));
+    world.tally().setAside(past.reference());
+    note(begin(reference, plot, imported.type, imported.received), "Continues " + past.reference());
+  }
+
+  String refer(ReviewType type, Plot.Depth depth) {
     Map<String, Value> facts = world.answers().facts(world.framework(), type);
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
@@ -93,23 +108,68 @@ final class Simulation {
                 options ->
                     world.casework().cases().refer(world.cast().manager(), referral, options))
             .reference();
-    LiveCase referred = new LiveCase(reference, new Plot(world.dice(), depth));
-    live.add(referred);
-    note(referred, "Referred for " + type.id());
+    note(
+        begin(reference, new Plot(world.dice(), depth), type, world.clock().today()),
+        "Referred for " + type.id());
+    return reference;
+  }
+
+  private LiveCase begin(String reference, Plot plot, ReviewType type, LocalDate received) {
+    LiveCase begun = new LiveCase(reference, plot);
+    live.add(begun);
+    world.tally().referred(reference, type, received);
+    tally(begun);
+    return begun;
+  }
+
+  private void tally(LiveCase played) {
+    world.tally().note(CaseState.read(world, played.reference));
+  }
+
+  /** People stop working on a case. */
+  void drop(String reference) {
+    live.removeIf(each -> each.reference.equals(reference));
   }
 
   /** Plays until every case is over. */
   void finish() {
-    while (!live.isEmpty()) {
+    playUntil(Instant.MAX, played -> {});
+  }
+
+  /** Plays until a day has come, with pauses in the work, so that a full review takes months. */
+  void playUntil(LocalDate day) {
+    playUntil(LondonTime.startOf(day), this::pause);
+    world.clock().advanceTo(LondonTime.startOf(day));
+    live.forEach(this::tally);
+  }
+
+  private void pause(LiveCase played) {
+    boolean urgent = world.tally().review(played.reference).limitMet.equals(TalliedReview.NEVER);
+    if (world.dice().oneIn(urgent ? 25 : 4)) {
+      Instant resumes = world.clock().instant().plus(Duration.ofDays(world.dice().between(5, 35)));
+      played.idleUntil = Collections.max(List.of(played.idleUntil, resumes));
+    }
+  }
+
+  private void playUntil(Instant end, Consumer<LiveCase> afterAct) {
+    while (!live.isEmpty() && world.clock().instant().isBefore(end)) {
       Instant now = world.clock().instant();
       List<LiveCase> busy = live.stream().filter(each -> !each.idleUntil.isAfter(now)).toList();
       if (busy.isEmpty()) {
         world
             .clock()
-            .advanceTo(Collections.min(live.stream().map(each -> each.idleUntil).toList()));
+            .advanceTo(
+                live.stream()
+                    .map(each -> each.idleUntil)
+                    .filter(end::isAfter)
+                    .min(Comparator.naturalOrder())
+                    .orElse(end));
       } else {
         world.clock().advance(Duration.ofMinutes(world.dice().between(5, 90)));
-        playOrAbandon(world.dice().pick(busy));
+        LiveCase played = world.dice().pick(busy);
+        playOrAbandon(played);
+        tally(played);
+        afterAct.accept(played);
       }
     }
   }

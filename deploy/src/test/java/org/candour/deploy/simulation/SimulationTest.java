@@ -3,8 +3,7 @@ package org.candour.deploy.simulation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.candour.deploy.admin.InstallationFixture;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 @DisplayName("Simulated people who follow their task lists finish every review")
 class SimulationTest {
   private static final Path LOGS = Path.of("target/simulation");
+  private static final int MOST_PRINTED = 20;
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
   private static final int SEEDS = Integer.getInteger("candour.simulation.seeds", 1);
   private static final String POLICY = System.getProperty("candour.simulation.policy", "");
@@ -32,14 +32,43 @@ class SimulationTest {
   Stream<DynamicTest> in_each_policy() {
     return inEachPolicy(
         (policy, seed) ->
-            play(policy, seed, "", (simulation, types) -> refer(simulation, types, policy, seed)));
+            play(
+                policy,
+                seed,
+                "",
+                TaskChecks::new,
+                (world, simulation, figures) -> {
+                  refer(simulation, world.reviewTypes(), policy, seed);
+                  simulation.finish();
+                  Imports imports = new Imports(world);
+                  imports.plan(imports.review(world.clock().today().minusYears(1), true));
+                }));
   }
 
   @TestFactory
   @Tag("long")
   Stream<DynamicTest> that_was_added_while_under_way() {
     return inEachPolicy(
-        (policy, seed) -> play(policy, seed, "-under-way", SimulationTest::bringIn));
+        (policy, seed) ->
+            play(
+                policy,
+                seed,
+                "-under-way",
+                TaskChecks::new,
+                (world, simulation, figures) -> bringIn(simulation, world.reviewTypes())));
+  }
+
+  @TestFactory
+  @Tag("long")
+  Stream<DynamicTest> and_the_figures_agree_for_two_years() {
+    return inEachPolicy(
+        (policy, seed) ->
+            play(
+                policy,
+                seed,
+                "-two-years",
+                world -> Observer.NONE,
+                (world, simulation, figures) -> new TwoYears(world, simulation, figures).play()));
   }
 
   private interface Run {
@@ -66,30 +95,40 @@ class SimulationTest {
       simulation.bringIn(type, 0.25);
       simulation.bringIn(type, 0.65);
     }
+    simulation.finish();
+  }
+
+  private interface Script {
+    void play(World world, Simulation simulation, FigureChecks figures);
   }
 
   private static void play(
-      Policy policy, long seed, String logSuffix, BiConsumer<Simulation, List<ReviewType>> start)
+      Policy policy, long seed, String logSuffix, Function<World, Observer> observer, Script script)
       throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, policy, seed);
-      Simulation simulation = new Simulation(world, new TaskChecks(world));
-      start.accept(simulation, world.reviewTypes());
-      simulation.finish();
-      Files.write(
-          Files.createDirectories(LOGS).resolve(policy.id() + "-" + seed + logSuffix + ".txt"),
-          simulation.log());
-      if (!simulation.faults().isEmpty()) {
+      Simulation simulation = new Simulation(world, observer.apply(world));
+      FigureChecks figures = new FigureChecks(world);
+      try {
+        script.play(world, simulation, figures);
+        figures.check();
+      } finally {
+        Files.write(
+            Files.createDirectories(LOGS).resolve(policy.id() + "-" + seed + logSuffix + ".txt"),
+            Stream.of(simulation.log(), world.tally().lines(), figures.disagreements())
+                .flatMap(List::stream)
+                .toList());
+      }
+      List<String> faults =
+          Stream.concat(
+                  simulation.faults().stream().map(AssertionError::getMessage),
+                  figures.disagreements().stream().limit(MOST_PRINTED))
+              .toList();
+      if (!faults.isEmpty()) {
         AssertionError failure =
             new AssertionError(
                 "%s, seed %d, cases %d:%n%s"
-                    .formatted(
-                        policy.id(),
-                        seed,
-                        CASES,
-                        simulation.faults().stream()
-                            .map(AssertionError::getMessage)
-                            .collect(Collectors.joining("\n\n"))));
+                    .formatted(policy.id(), seed, CASES, String.join("\n\n", faults)));
         simulation.faults().forEach(fault -> failure.addSuppressed(fault.getCause()));
         throw failure;
       }

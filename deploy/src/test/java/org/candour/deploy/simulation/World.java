@@ -15,7 +15,7 @@ import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReviewType;
 
 /** One simulated partnership. */
-record World(Services services, Framework framework, Cast cast, Dice dice) {
+record World(Services services, Framework framework, Cast cast, Dice dice, Tally tally) {
 
   static World open(InstallationFixture installation, Policy policy, long seed) {
     Services services = Policy.services(installation);
@@ -24,7 +24,8 @@ record World(Services services, Framework framework, Cast cast, Dice dice) {
         services,
         framework,
         new Cast(services, framework),
-        new Dice(new Random(seed * 1_000_003 + policy.id().hashCode())));
+        new Dice(new Random(seed * 1_000_003 + policy.id().hashCode())),
+        new Tally(services.clock()));
   }
 
   Casework casework() {

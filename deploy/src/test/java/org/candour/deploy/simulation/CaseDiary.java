@@ -1,0 +1,120 @@
+package org.candour.deploy.simulation;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReleaseKind;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewOutcome;
+
+/**
+ * Dates a case's milestones by the simulation's clock. It takes from the case only what a person
+ * sees there: which steps stand as done, with what outcome, and when they are due.
+ */
+final class CaseDiary {
+  private final TalliedReview tallied;
+  private final Map<Long, LocalDate> acts = new HashMap<>();
+
+  CaseDiary(TalliedReview tallied) {
+    this.tallied = tallied;
+  }
+
+  void released(Step step, LocalDate day) {
+    if (PublicationRules.of(step).filter(rules -> rules.kind() == ReleaseKind.REVIEW).isPresent()
+        && day.isBefore(tallied.published)) {
+      tallied.published = day;
+    }
+  }
+
+  void note(CaseState state, LocalDate today) {
+    state.file().journal().stream().forEach(entry -> acts.putIfAbsent(entry.sequence(), today));
+    ReviewStatus review = state.assessment().reviews().get(0);
+    Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
+    tallied.outcome = outcome.flatMap(CaseDiary::option);
+    tallied.decided = finished(outcome.map(ReviewOutcome::decision).stream().toList());
+    tallied.limit = FirstLimit.of(review).map(FirstLimit::due).orElse(TalliedReview.NEVER);
+    tallied.limitMet = finished(underFirstLimit(review));
+    tallied.signedOff = signedOff(review);
+    tallied.closed = closed(review, today);
+    review.steps().stream()
+        .filter(StepStatus::doneOutside)
+        .forEach(status -> released(status.step(), finished(List.of(status))));
+  }
+
+  private static Optional<DecisionOption> option(ReviewOutcome outcome) {
+    return ((Step.Decision) outcome.decision().step()).option(outcome.option());
+  }
+
+  private static List<StepStatus> underFirstLimit(ReviewStatus review) {
+    Optional<String> clock =
+        review.type().steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
+    List<Step> decisions = List.copyOf(ReviewOutcome.mainDecisions(review.type()));
+    return review.steps().stream()
+        .filter(
+            status ->
+                clock.isPresent()
+                    ? status.step().labels().clock().equals(clock)
+                    : decisions.contains(status.step())
+                        && status.due().stream()
+                            .anyMatch(due -> !due.target() && due.day().isPresent()))
+        .toList();
+  }
+
+  /** The report is the last document that the review has to sign off. */
+  private LocalDate signedOff(ReviewStatus review) {
+    return review.steps().stream()
+        .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
+        .filter(status -> signOffs(status).findAny().isPresent())
+        .reduce((earlier, later) -> later)
+        .filter(
+            status ->
+                signOffs(status)
+                    .anyMatch(ask -> ask.applies(status.outcome().orElse(""), Facts.none())))
+        .map(status -> finished(List.of(status)))
+        .orElse(TalliedReview.NEVER);
+  }
+
+  private static Stream<PathwayQuestion> signOffs(StepStatus status) {
+    return status.step().questions().stream().filter(ask -> ask.document().signsOff().isPresent());
+  }
+
+  private LocalDate closed(ReviewStatus review, LocalDate today) {
+    if (review.closed().isPresent()) {
+      return Collections.min(List.of(tallied.closed, today));
+    }
+    return review.steps().stream().allMatch(status -> status.state() == StepStatus.State.NOT_ASKED)
+        ? tallied.received
+        : finished(review.steps());
+  }
+
+  /** Returns the day of the last of these steps, once none is left to do. */
+  private LocalDate finished(List<StepStatus> steps) {
+    return steps.stream()
+        .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
+        .map(status -> status.isDone() ? dayOf(status) : TalliedReview.NEVER)
+        .max(Comparator.naturalOrder())
+        .orElse(TalliedReview.NEVER);
+  }
+
+  /** A step that no one act completes, such as agreement by silence, gives its own day. */
+  private LocalDate dayOf(StepStatus status) {
+    return status
+        .sequence()
+        .map(acts::get)
+        .or(() -> status.met().map(EventTime::day))
+        .orElse(tallied.received);
+  }
+}

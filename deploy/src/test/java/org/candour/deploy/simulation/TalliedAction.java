@@ -1,0 +1,63 @@
+package org.candour.deploy.simulation;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.time.ReportPeriod;
+
+/** What the simulation did to one action, day by day. */
+final class TalliedAction {
+  enum State {
+    OPEN,
+    DONE,
+    DROPPED
+  }
+
+  final String agency;
+  private final NavigableMap<LocalDate, LocalDate> due = new TreeMap<>();
+  private final NavigableMap<LocalDate, State> states = new TreeMap<>();
+  private final List<LocalDate> checks = new ArrayList<>();
+
+  TalliedAction(String agency, LocalDate agreed, LocalDate by) {
+    this.agency = agency;
+    states.put(agreed, State.OPEN);
+    due.put(agreed, by);
+  }
+
+  void became(State state, LocalDate day) {
+    states.put(day, state);
+  }
+
+  void postponed(LocalDate day, LocalDate until) {
+    due.put(day, until);
+  }
+
+  void checked(LocalDate day) {
+    checks.add(day);
+  }
+
+  /** Whether a measure counts it in a period that has run until {@code end}. */
+  boolean counts(Measure measure, ReportPeriod period, LocalDate end) {
+    Map.Entry<LocalDate, State> last = states.floorEntry(end);
+    if (last == null) {
+      return false;
+    }
+    boolean pastDue = end.isAfter(due.floorEntry(end).getValue());
+    return switch (measure) {
+      case ACTIONS_COMPLETED -> last.getValue() == State.DONE && period.contains(last.getKey());
+      case ACTIONS_OPEN -> last.getValue() == State.OPEN && !pastDue;
+      case ACTIONS_OVERDUE -> last.getValue() == State.OPEN && pastDue;
+      case IMPACT_CHECKED -> checks.stream().anyMatch(period::contains);
+      default -> false;
+    };
+  }
+
+  @Override
+  public String toString() {
+    return states + ", due " + due + ", checked " + checks;
+  }
+}

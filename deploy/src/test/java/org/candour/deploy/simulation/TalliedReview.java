@@ -1,0 +1,82 @@
+package org.candour.deploy.simulation;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.ReportPeriod;
+
+/**
+ * The days on which things happened to one referral, and what each measure's sentence makes of
+ * them.
+ */
+final class TalliedReview {
+  /** The day of something that has not happened. */
+  static final LocalDate NEVER = LocalDate.MAX;
+
+  private static final Set<String> FULL_REVIEWS =
+      Set.of("statutory-review", "discretionary-statutory-review", "learning-review");
+
+  final ReviewType type;
+  LocalDate received;
+  Optional<DecisionOption> outcome = Optional.empty();
+  LocalDate decided = NEVER;
+  LocalDate limit = NEVER;
+  LocalDate limitMet = NEVER;
+  LocalDate signedOff = NEVER;
+  LocalDate published = NEVER;
+  LocalDate closed = NEVER;
+
+  TalliedReview(ReviewType type, LocalDate received) {
+    this.type = type;
+    this.received = received;
+  }
+
+  boolean isFull() {
+    return outcome.filter(TalliedReview::leadsToReview).isPresent();
+  }
+
+  static boolean leadsToReview(DecisionOption option) {
+    return !Collections.disjoint(option.concepts(), FULL_REVIEWS);
+  }
+
+  /** Whether a measure counts it in a period that has run until {@code end}. */
+  boolean counts(Measure measure, ReportPeriod period, LocalDate end) {
+    LocalDate concluded = Collections.min(List.of(signedOff, published, closed));
+    return switch (measure) {
+      case REFERRALS -> period.contains(received);
+      case CLOSED -> period.contains(closed);
+      case OPEN -> !received.isAfter(end) && closed.isAfter(end);
+      case DECISIONS -> period.contains(decided);
+      case ON_TIME -> !limit.equals(NEVER) && !limitMet.isAfter(limit) && period.contains(limitMet);
+      case LATE ->
+          Stream.of(limitMet, closed, end).allMatch(limit::isBefore)
+              && period.contains(Collections.max(List.of(limit.plusDays(1), received)));
+      case REVIEWS_UNDER_WAY -> isFull() && !decided.isAfter(end) && concluded.isAfter(end);
+      case REVIEWS_CONCLUDED -> isFull() && period.contains(concluded);
+      case REVIEWS_PUBLISHED -> isFull() && period.contains(published);
+      case ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE, IMPACT_CHECKED -> false;
+    };
+  }
+
+  @Override
+  public String toString() {
+    return "%s received %s, decided %s %s, limit %s met %s, signed off %s, published %s, closed %s"
+        .formatted(
+            type.id(),
+            received,
+            decided,
+            outcome.map(DecisionOption::id).orElse(""),
+            limit,
+            limitMet,
+            signedOff,
+            published,
+            closed)
+        .replace(NEVER.toString(), "never");
+  }
+}
