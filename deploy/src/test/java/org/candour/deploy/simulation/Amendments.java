@@ -48,7 +48,7 @@ record Amendments(World world, String reference) {
     world.tally().restored(reference);
   }
 
-  /** Erases everything that can be erased. What happened still happened, so the tally stands. */
+  /** Erases everything that can be erased. What was done in the case still counts. */
   void erase() {
     ErasureService erasure = world.casework().erasure();
     TenantUser manager = world.cast().manager();
@@ -64,7 +64,7 @@ record Amendments(World world, String reference) {
                 manager,
                 scope,
                 new ErasureCommand.EraseItems(items, "At their request."),
-                options));
+                options)); world.tally().erased(reference);
   }
 
   void declareConflict(PersonId person) {

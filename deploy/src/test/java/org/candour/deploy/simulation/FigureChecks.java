@@ -1,57 +1,88 @@
 package org.candour.deploy.simulation;
 
-import java.time.LocalDate;
-import java.time.Month;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import org.candour.application.common.request.PrimaryRole;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import java.time.Month;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.time.ReportPeriod;
-
+import java.util.stream.Stream;
+import java.time.LocalDate;
 /** Compares every place that shows a figure with the tally. */
 final class FigureChecks {
   private final World world;
-  private final Set<String> disagreements = new LinkedHashSet<>();
+  private final LocalDate since;
+  private final Findings findings;
+  private final Readers readers;
+  private final ReportChecks reports;
+  private int turn;
 
   FigureChecks(World world) {
     this.world = world;
+    this.since = world.clock().today();
+    this.findings = new Findings(world.clock());
+    this.readers = new Readers(world);
+    this.reports = new ReportChecks(world);
   }
 
-  List<String> disagreements() {
-    return List.copyOf(disagreements);
+  Findings findings() {
+    return findings;
   }
 
-  void sendReports(LocalDate day) {}
-
+  /** Checks every year and quarter so far. All read the pages, and they take turns at the rest. */
   void check() {
-    ReviewSummaries summaries =
-        world
-            .services()
-            .queries()
-            .read(world.cast().manager(), request -> new ReviewSummaryQuery(request).read())
-            .orElseThrow();
-    for (ReportPeriod period :
-        Stream.iterate(
-                ReportPeriod.containing(world.clock().today(), Month.APRIL, 3),
-                ReportPeriod::previous)
-            .limit(13)
-            .toList()) {
-      Figures figures = Figures.of(world.framework(), summaries, period);
-      for (Measure measure : Measure.values()) {
-        List<String> tallied = world.tally().counted(measure, period, Tally.Scope.ALL);
-        List<String> shown =
-            new ArrayList<>(
-                figures.rows(measure).stream().map(row -> row.review().reference()).toList());
-        if (tallied.size() != shown.size()) {
-          List<String> missing = tallied.stream().filter(each -> !shown.remove(each)).toList();
-          disagreements.add(measure + " " + period.id() + " lacks " + missing + " adds " + shown);
+    checkCounting();
+    List<TenantUser> all = readers.all();
+    List<ReportPeriod> years = periods(ReportPeriod.YEAR, since);
+    for (TenantUser reader : all) {
+      new BoardChecks(world, reading(reader, years.get(0))).home();
+      for (ReportPeriod year : years) {
+        new BoardChecks(world, reading(reader, year)).overview();
+        new ComparisonChecks(world, reading(reader, year)).page();
+        reports.read(reading(reader, year));
+      }
+    }
+    for (ReportPeriod year : years) {
+      Reading reading = reading(all.get(turn++ % all.size()), year);
+      new BoardChecks(world, reading).downloads();
+      new ComparisonChecks(world, reading).downloads();
+    }
+    for (ReportPeriod quarter : periods(ReportPeriod.QUARTER, since)) {
+      reports.read(reading(all.get(turn++ % all.size()), quarter));
+    }
+  }
+
+  /** Checks only what every place counts with, back to the earliest import. */
+  void checkCounting() {
+    TenantUser manager = world.cast().manager();
+    ReviewSummaries summaries = world.services().queries().read(manager, request -> new ReviewSummaryQuery(request).read()).orElseThrow();
+    for (int months : List.of(ReportPeriod.QUARTER, ReportPeriod.YEAR)) {
+      for (ReportPeriod period : periods(months, since.minusYears(1))) {
+        Figures figures = Figures.of(world.framework(), summaries, period);
+        for (Measure measure : Measure.values()) {
+          List<String> rows = figures.rows(measure).stream().map(row -> row.review().reference()).sorted().toList();
+          reading(manager, period).expectCounted(rows, measure);
         }
       }
     }
+  }
+
+  /** Sends the reports on the year and the quarter that have just ended. */
+  void sendReports() {
+    for (int months : List.of(ReportPeriod.YEAR, ReportPeriod.QUARTER)) {
+      reports.send(reading(world.cast().manager(), periods(months, since).get(1)), readers.withRole(PrimaryRole.SCRUTINEER));
+    }
+  }
+
+  /** Returns the periods since a day, latest first. */
+  private List<ReportPeriod> periods(int months, LocalDate first) {
+    return Stream.iterate(ReportPeriod.containing(world.clock().today(), Month.APRIL, months), period -> !period.last().isBefore(first), ReportPeriod::previous).toList();
+  }
+
+  private Reading reading(TenantUser reader, ReportPeriod period) {
+    return new Reading(world.tally(), findings, "Figures", reader, period, Tally.Scope.ALL);
   }
 }

@@ -35,7 +35,9 @@ import org.candour.engine.progress.ReviewOutcome;
 
 /** Imports invented reviews and action plans, as the business unit would, and tallies each row. */
 final class Imports {
-  private static final String NO_REVIEW = "No review";
+  static final String WORDING = "Invented action ";
+
+private static final String NO_REVIEW = "No review";
   private static final List<String> REVIEW_COLUMNS =
       List.of(
           "Reference",
@@ -171,7 +173,7 @@ final class Imports {
       // imported.
       TalliedAction action =
           new TalliedAction(agency.id(), dated ? start : Collections.min(List.of(due, today)), due);
-      String wording = "Invented action " + (actions.size() + 1);
+      String wording = WORDING + (actions.size() + 1);
       List<String> row = new ArrayList<>(List.of(reference, wording, agency.name(), cell(due)));
       if (table.size() == 1) {
         action.became(TalliedAction.State.DONE, due.plusDays(40));

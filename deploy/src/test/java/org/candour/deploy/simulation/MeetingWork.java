@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import org.candour.application.meetings.minutes.MinutesPart;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -111,7 +112,14 @@ record MeetingWork(Visit visit) {
         minutes
             .view(visit.user(), meeting.body(), meeting.meeting(), Optional.empty())
             .orElseThrow();
-    PersonId chair = new PersonId(draft.chairs().get(0).id());
+    if (draft.state() == MinutesView.State.CONFIRMED) {
+// The record of their confirmation was withdrawn, so they are corrected and sent again.
+MinutesPart part = draft.parts().get(0);
+MinutesCommand.WriteMinutes correction = new MinutesCommand.WriteMinutes(part.id(), "Correction " + draft.version(), part.versionTag());
+Attempts.submit(options -> minutes.execute(visit.user(), meeting.body(), meeting.meeting(), correction, options));
+return minute(meeting);
+}
+PersonId chair = new PersonId(draft.chairs().get(0).id());
     Attempts.submit(
         options ->
             minutes.execute(

@@ -15,6 +15,8 @@ final class Plot {
     /** Those that lead to the least work. */
     SHALLOW,
     ANY,
+/** A learning review if there can be one, and otherwise the most work. */
+LEARNING,
     /** Those that lead to the most. */
     DEEP
   }
@@ -48,19 +50,23 @@ final class Plot {
     boolean back = ids.stream().anyMatch(id -> goesBack(step, id)) && setback();
     Comparator<String> order = Comparator.comparing(id -> goesBack(step, id) != back);
     List<String> outcomes =
-        depth == Depth.DEEP && step instanceof Step.Obligation
+        (depth == Depth.DEEP || depth == Depth.LEARNING) && step instanceof Step.Obligation
             ? new ArrayList<>(ids)
             : dice.shuffled(ids);
     outcomes.sort(
         switch (depth) {
           case SHALLOW -> order.thenComparingLong(id -> work(type, step, id));
           case ANY -> order;
-          case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
+          case LEARNING -> order.thenComparing(id -> !isLearningReview(step, id)).thenComparingLong(id -> -work(type, step, id));
+case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
         });
     return outcomes;
   }
 
-  private static boolean goesBack(Step step, String outcome) {
+  private static boolean isLearningReview(Step step, String outcome) {
+return step instanceof Step.Decision decision && decision.option(outcome).filter(option -> option.concepts().contains("learning-review")).isPresent(); }
+
+private static boolean goesBack(Step step, String outcome) {
     return !step.effect(outcome).reopens().isEmpty()
         || (step instanceof Step.Endorsement endorsement
             && endorsement

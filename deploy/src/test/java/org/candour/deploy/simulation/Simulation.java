@@ -126,7 +126,9 @@ final class Simulation {
     world.tally().note(CaseState.read(world, played.reference));
   }
 
-  /** People stop working on a case. */
+  void resume(String reference) { live.add(new LiveCase(reference, new Plot(world.dice(), Plot.Depth.SHALLOW))); }
+
+/** People stop working on a case. */
   void drop(String reference) {
     live.removeIf(each -> each.reference.equals(reference));
   }
@@ -168,7 +170,6 @@ final class Simulation {
         world.clock().advance(Duration.ofMinutes(world.dice().between(5, 90)));
         LiveCase played = world.dice().pick(busy);
         playOrAbandon(played);
-        tally(played);
         afterAct.accept(played);
       }
     }
@@ -193,7 +194,7 @@ final class Simulation {
 
   private void play(LiveCase played) {
     CaseState state = CaseState.read(world, played.reference);
-    observer.changed(state);
+    world.tally().note(state); observer.changed(state);
     if (state.isOver()) {
       note(played, "Over");
       live.remove(played);
@@ -207,7 +208,7 @@ final class Simulation {
           .strike()
           .ifPresent(
               what -> {
-                played.mishaps++;
+                played.mishaps++; tally(played);
                 note(played, what);
               });
       return;
@@ -264,7 +265,7 @@ final class Simulation {
     }
     result(TaskPages.perform(new Visit(world, played.plot, user, view, task)));
     CaseState after = CaseState.read(world, played.reference);
-    observer.performed(task, before, after);
+    world.tally().note(after); observer.performed(task, before, after);
     after.current().stream()
         .filter(left -> left.code().equals(task.code()) && left.name().equals(task.name()))
         .flatMap(left -> left.dueBefore().stream())
@@ -283,7 +284,7 @@ final class Simulation {
     if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
       throw new AssertionError("The action is not on its owner's list.");
     }
-    result(ActionWork.advance(world, played.plot, user, played.reference, action));
+    result(ActionWork.advance(world, played.plot, user, played.reference, action)); tally(played);
   }
 
   private void note(LiveCase played, String what) {

@@ -42,6 +42,7 @@ class SimulationTest {
                   simulation.finish();
                   Imports imports = new Imports(world);
                   imports.plan(imports.review(world.clock().today().minusYears(1), true));
+if (CASES > 0 || goesFurthest(policy, seed)) { figures.check(); } else { figures.checkCounting(); }
                 }));
   }
 
@@ -55,7 +56,7 @@ class SimulationTest {
                 seed,
                 "-under-way",
                 TaskChecks::new,
-                (world, simulation, figures) -> bringIn(simulation, world.reviewTypes())));
+                (world, simulation, figures) -> { bringIn(simulation, world.reviewTypes()); figures.checkCounting(); }));
   }
 
   @TestFactory
@@ -111,18 +112,18 @@ class SimulationTest {
       FigureChecks figures = new FigureChecks(world);
       try {
         script.play(world, simulation, figures);
-        figures.check();
+        
       } finally {
         Files.write(
             Files.createDirectories(LOGS).resolve(policy.id() + "-" + seed + logSuffix + ".txt"),
-            Stream.of(simulation.log(), world.tally().lines(), figures.disagreements())
+            Stream.of(simulation.log(), world.tally().lines(), List.of("Compared: " + figures.findings().comparisons()), figures.findings().disagreements())
                 .flatMap(List::stream)
                 .toList());
       }
       List<String> faults =
           Stream.concat(
                   simulation.faults().stream().map(AssertionError::getMessage),
-                  figures.disagreements().stream().limit(MOST_PRINTED))
+                  figures.findings().disagreements().stream().limit(MOST_PRINTED))
               .toList();
       if (!faults.isEmpty()) {
         AssertionError failure =
@@ -142,7 +143,7 @@ class SimulationTest {
       long turn = seed + Policy.all().indexOf(policy);
       simulation.refer(
           types.get(Math.floorMod(turn, types.size())),
-          turn % Policy.all().size() == 0 ? Plot.Depth.DEEP : Plot.Depth.SHALLOW);
+          goesFurthest(policy, seed) ? Plot.Depth.DEEP : Plot.Depth.SHALLOW);
     }
     for (int round = 0; round < CASES; round++) {
       for (ReviewType type : types) {
@@ -150,4 +151,6 @@ class SimulationTest {
       }
     }
   }
+
+private static boolean goesFurthest(Policy policy, long seed) { return (seed + Policy.all().indexOf(policy)) % Policy.all().size() == 0; }
 }

@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import java.util.Map;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +33,9 @@ final class TalliedReview {
   LocalDate published = NEVER;
   LocalDate closed = NEVER;
 
+/** The days on which each of a scrutineer's concerns arose. */
+Map<Measure, List<LocalDate>> concerns = Map.of();
+
   TalliedReview(ReviewType type, LocalDate received) {
     this.type = type;
     this.received = received;
@@ -47,7 +51,8 @@ final class TalliedReview {
 
   /** Whether a measure counts it in a period that has run until {@code end}. */
   boolean counts(Measure measure, ReportPeriod period, LocalDate end) {
-    LocalDate concluded = Collections.min(List.of(signedOff, published, closed));
+    LocalDate concluded = Collections.min(List.of(signedOff, published));
+List<LocalDate> arose = concerns.getOrDefault(measure, List.of());
     return switch (measure) {
       case REFERRALS -> period.contains(received);
       case CLOSED -> period.contains(closed);
@@ -57,10 +62,12 @@ final class TalliedReview {
       case LATE ->
           Stream.of(limitMet, closed, end).allMatch(limit::isBefore)
               && period.contains(Collections.max(List.of(limit.plusDays(1), received)));
-      case REVIEWS_UNDER_WAY -> isFull() && !decided.isAfter(end) && concluded.isAfter(end);
+      case REVIEWS_UNDER_WAY -> isFull() && !decided.isAfter(end) && concluded.isAfter(end) && closed.isAfter(end);
       case REVIEWS_CONCLUDED -> isFull() && period.contains(concluded);
       case REVIEWS_PUBLISHED -> isFull() && period.contains(published);
-      case ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE, IMPACT_CHECKED -> false;
+      case DEADLINE_MISSED, INQUORATE, DISSENT, OVERRIDDEN, EXTENDED -> arose.stream().anyMatch(period::contains);
+case DEADLINE_OVERDUE, UNANSWERED -> arose.stream().anyMatch(day -> !day.isAfter(end));
+case ACTIONS_ON_TIME, ACTIONS_LATE, ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE, IMPACT_CHECKED -> false;
     };
   }
 

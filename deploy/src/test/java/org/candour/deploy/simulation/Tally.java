@@ -38,7 +38,9 @@ final class Tally {
       String name, Predicate<Optional<TalliedReview>> reviews, Predicate<TalliedAction> actions) {
     static final Scope ALL = new Scope("all", review -> true, action -> true);
 
-    static Scope of(String name, Predicate<TalliedReview> wanted) {
+    Scope ownedBy(String agency) { return new Scope(agency, reviews, action -> action.agency.equals(agency)); }
+
+static Scope of(String name, Predicate<TalliedReview> wanted) {
       return new Scope(name, review -> review.filter(wanted).isPresent(), action -> true);
     }
   }
@@ -71,7 +73,10 @@ final class Tally {
     setAside.add(reference);
   }
 
-  void restored(String reference) {
+  /** History that was imported into a case is deleted when the whole case is erased. */
+void erased(String reference) { actions.keySet().removeIf(key -> key.reference().equals(reference) && key.action().startsWith(Imports.WORDING)); }
+
+void restored(String reference) {
     setAside.remove(reference);
   }
 

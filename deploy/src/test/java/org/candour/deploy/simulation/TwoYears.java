@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.time.Month;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.candour.domain.time.ReportPeriod;
 /** Two reporting years in one partnership, with the figures checked as they pass. */
 final class TwoYears {
   private static final int MONTHS = 24;
+private static final List<String> PLACES = List.of("Home","Actions","Overview","Overview API","Board paper","Public board paper","Review log","Review log spreadsheet","Compare","Compare API","Comparison paper","Comparison spreadsheet","Annual report","Report in brief","Sent report");
 
   private final World world;
   private final Simulation simulation;
@@ -46,34 +48,31 @@ final class TwoYears {
     planYearEnd();
     on(month(8), this::eraseEnded);
     on(month(22), this::eraseEnded);
-    for (int month : List.of(5, 11, 18)) {
-      on(month(month).plusDays(20), checks::check);
-    }
+    for (int month = 0; month < MONTHS; month++) { on(month(month).plusDays(20), month == 9 || month == 18 ? checks::check : checks::checkCounting); }
     while (!calendar.isEmpty()) {
       Map.Entry<LocalDate, List<Runnable>> next = calendar.pollFirstEntry();
       simulation.playUntil(next.getKey());
       next.getValue().forEach(Runnable::run);
     }
-    simulation.playUntil(month(MONTHS));
+    simulation.playUntil(month(MONTHS)); checks.check(); assertThat(checks.findings().comparisons().keySet()).as("the places in which a figure was found").containsAll(PLACES);
   }
 
   /**
-   * Every type is referred in turn. Full reviews begin early in each year, and just before its end.
+   * Types take turns. Full reviews begin early, just before 31 March and too late to finish.
    */
   private void planReferrals() {
-    List<ReviewType> types = world.reviewTypes();
-    for (int turn = 0; turn < MONTHS / 3; turn++) {
+    List<ReviewType> types = world.dice().shuffled(world.reviewTypes());
+    for (int turn = 0; turn < MONTHS / 6; turn++) {
       ReviewType type = types.get(turn % types.size());
-      Plot.Depth depth = turn % 3 == 2 ? Plot.Depth.ANY : Plot.Depth.SHALLOW;
       on(
-          month(turn * 3).plusDays(world.dice().between(0, 85)),
-          () -> simulation.refer(type, depth));
+          month(turn * 6).plusDays(world.dice().between(0, 170)),
+          () -> simulation.refer(type, Plot.Depth.SHALLOW));
     }
     List<ReviewType> full = world.dice().shuffled(imports.types());
-    List<LocalDate> days = List.of(month(1), month(12).minusDays(8), month(21));
+    List<LocalDate> days = List.of(month(1), month(12).minusDays(8), month(22));
     for (int turn = 0; turn < days.size(); turn++) {
       ReviewType type = full.get(turn % full.size());
-      on(days.get(turn), () -> simulation.refer(type, Plot.Depth.DEEP));
+      Plot.Depth depth = turn == 0 ? Plot.Depth.LEARNING : Plot.Depth.DEEP; on(days.get(turn), () -> simulation.refer(type, depth));
     }
   }
 
@@ -114,7 +113,7 @@ final class TwoYears {
                 simulation.drop(duplicate);
                 new Amendments(world, duplicate).setAside();
               });
-          on(month(23), new Amendments(world, duplicate)::restore);
+          on(month(23), () -> { new Amendments(world, duplicate).restore(); simulation.resume(duplicate); });
         });
     on(
         month(12),
@@ -126,7 +125,7 @@ final class TwoYears {
         month(14),
         () -> {
           String misdated = imports.review(month(12), false);
-          checks.sendReports(yearEnd);
+          checks.sendReports();
           on(month(15), () -> imports.backdate(misdated, 10));
         });
   }

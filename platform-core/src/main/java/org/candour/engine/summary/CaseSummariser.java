@@ -59,7 +59,8 @@ public final class CaseSummariser {
     ReviewProgress progress = ReviewProgress.of(review, assessment.about());
     Optional<LocalDate> ended = review.ended().map(ending -> ending.when().day());
     if (ended.isEmpty() && review.steps().stream().allMatch(StepStatus::isDone)) {
-      ended = Optional.of(lastChanged(review));
+      // No step applies, so there was never any work.
+      ended = Optional.of(review.opened().day());
     }
     boolean hasReport = review.withoutReport().isEmpty();
     ended = ended.filter(day -> hasReport);
@@ -113,27 +114,8 @@ public final class CaseSummariser {
         .orElse(review.opened().day());
   }
 
-  /** Its report is the document that it publishes or, failing that, any that is signed off. */
   private static Optional<LocalDate> signedOff(ReviewStatus review) {
-    Set<String> published =
-        publishing(review.type())
-            .flatMap(step -> PublicationRules.of(step).flatMap(PublicationRules::document).stream())
-            .collect(Collectors.toSet());
-    List<StepStatus> signOffs =
-        review.steps().stream()
-            .filter(
-                status ->
-                    status.step().questions().stream()
-                        .filter(ask -> ask.document().signsOff().isPresent())
-                        .anyMatch(
-                            ask -> published.isEmpty() || published.contains(ask.field().id())))
-            .toList();
-    return signOffs.stream().allMatch(StepStatus::isDone)
-        ? signOffs.stream()
-            .flatMap(status -> status.met().stream())
-            .map(EventTime::day)
-            .max(Comparator.naturalOrder())
-        : Optional.empty();
+    return ReportSignOff.day(review.type(), review.steps());
   }
 
   private Optional<LocalDate> published(ReviewStatus review) {
@@ -149,7 +131,7 @@ public final class CaseSummariser {
   }
 
   /** Returns the steps that publish the review itself, as opposed to a bulletin about it. */
-  private static Stream<Step> publishing(ReviewType type) {
+  static Stream<Step> publishing(ReviewType type) {
     return type.steps().stream()
         .filter(
             step ->

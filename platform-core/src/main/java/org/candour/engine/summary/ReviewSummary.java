@@ -175,6 +175,7 @@ public record ReviewSummary(
         furtherSubjects);
   }
 
+  /** A log that takes over older actions dates from the first of them, so that they still count. */
   public ReviewSummary withActions(List<ActionSummary> others) {
     return new ReviewSummary(
         subject,
@@ -184,7 +185,8 @@ public record ReviewSummary(
         type,
         typeName,
         concept,
-        received,
+        kind == Kind.MATTER
+ ? others.stream().map(ActionSummary::agreed).filter(received::isAfter).min(LocalDate::compareTo).orElse(received) : received,
         decision,
         limit,
         signedOff,

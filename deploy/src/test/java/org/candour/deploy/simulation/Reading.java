@@ -1,0 +1,113 @@
+package org.candour.deploy.simulation;
+
+import org.candour.document.chart.Chart;
+import org.candour.document.table.UnreadableTableException;
+import java.util.List;
+import java.io.ByteArrayOutputStream;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.application.common.command.TenantUser;
+import org.candour.document.table.TableReader;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.document.pdf.GeneratedPaper;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.candour.document.pdf.Passage;
+/** One person reading one place's figures for a period, with the tally beside them. */
+record Reading(Tally tally, Findings findings, String place, TenantUser reader, ReportPeriod period, Tally.Scope scope) {
+
+  Reading in(String other) {
+    return new Reading(tally, findings, other, reader, period, scope);
+  }
+
+  Reading of(Tally.Scope other) {
+    return new Reading(tally, findings, place, reader, period, other);
+  }
+
+  List<String> counted(Measure... measures) {
+    return Stream.of(measures).flatMap(measure -> tally.counted(measure, period, scope).stream()).toList();
+  }
+
+  /** Expects a number to be the sum of these measures. */
+  void expect(Object shown, Measure... measures) {
+    List<String> counted = counted(measures);
+    if (!counted.isEmpty()) {
+      findings.compared(place);
+    }
+    require(shown.toString().equals(String.valueOf(counted.size())),
+        "%s is %s, but the tally has %s".formatted(List.of(measures), shown, counted));
+  }
+
+  void require(boolean agrees, String otherwise) {
+    if (!agrees) {
+      findings.disagreed("%s, %s: %s".formatted(period.label(), scope.name(), otherwise), place + ", read by " + reader.person());
+    }
+  }
+
+/** Expects each row that is labelled as a measure to have its number in the next cell. */
+void expectRows(List<List<String>> rows, int labelColumn) {
+ for (Measure measure : Measure.values()) {
+  rows.stream().filter(row -> List.of(measure.label(), measure.fullLabel()).contains(row.get(labelColumn))).forEach(row -> expect(row.get(labelColumn + 1), measure));
+ }
+}
+
+/** Expects as many rows as the tally has, and names them if not. */
+void expectCounted(List<String> references, Measure measure) {
+ (references.size() == counted(measure).size() ? this : in(place + " " + references)).expect(references.size(), measure);
+}
+
+  /** Expects each column that is named after a measure to add up to it. */
+  void expectColumns(List<String> headings, List<List<String>> rows) {
+    for (Measure measure : Measure.values()) {
+      int column = Math.max(headings.indexOf(measure.label()), headings.indexOf(measure.fullLabel()));
+      if (column >= 0) {
+        expect(sum(rows, column), measure);
+      }
+    }
+  }
+
+  static int sum(List<List<String>> rows, int column) {
+    return rows.stream().mapToInt(row -> Integer.parseInt(row.get(column))).sum();
+  }
+
+  /** Checks every {@link Phrase} in a text. */
+  void expectPhrases(String text) {
+    for (Phrase phrase : Phrase.ALL) {
+      phrase.numbersIn(text).forEach(number -> expect(number, phrase.measures().toArray(Measure[]::new)));
+    }
+  }
+
+  void expectChart(Chart chart) {
+    expectPhrases(chart.headline());
+    expectColumns(chart.columns(), chart.rows());
+  }
+
+  void expectPaper(GeneratedPaper paper) {
+    for (Passage passage : paper.passages()) {
+      if (passage instanceof Passage.Table table && table.heads().get(0).equals("Measure")) {
+        expectRows(table.rows(), 0);
+      } else if (passage instanceof Passage.Table table) {
+        expectColumns(table.heads(), table.rows());
+      } else if (passage instanceof Passage.KeyFigures key) {
+        key.figures().forEach(figure -> expectPhrases(figure.value() + " " + figure.caption()));
+      } else if (passage instanceof Passage.Words words) {
+        expectPhrases(words.text());
+      }
+    }
+  }
+
+  /** Writes a workbook, and reads one of its sheets back. */
+  static List<List<String>> sheet(SpreadsheetDownload download, String name) {
+    try {
+      ByteArrayOutputStream file = new ByteArrayOutputStream();
+      download.writeTo(file);
+      return TableReader.read(file.toByteArray()).sheets().stream()
+          .filter(sheet -> sheet.name().equals(name))
+          .flatMap(sheet -> sheet.rows().stream().skip(1))
+          .map(row -> row.cells().stream().map(cell -> cell.text()).toList())
+          .toList();
+    } catch (IOException | UnreadableTableException e) {
+      throw new AssertionError(download.name() + " cannot be read.", e);
+    }
+  }
+}
