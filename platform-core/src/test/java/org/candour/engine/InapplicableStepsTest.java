@@ -1,9 +1,5 @@
 package org.candour.engine;
 
-import org.candour.domain.criteria.Value;
-import java.util.Map;
-import org.candour.engine.summary.CaseSummariser;
-import org.candour.domain.journal.RetentionEvent;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
 import static org.candour.engine.PathwayFixtures.DIRECTOR;
@@ -12,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepGuard.After;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.summary.CaseSummariser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -132,17 +132,30 @@ class InapplicableStepsTest {
   }
 
   @Test
-void a_review_in_which_no_step_applies_counts_as_closed_on_the_day_of_its_referral() {
- ReviewType type = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(afterADeath("m")));
- var framework = Northshire.version(1, TestDates.day("Thu 1 Jan 2026"), type);
- CaseScenario story = CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
-   .on("Wed 1 Apr 2026 9:00").by(PeopleFixtures.MANAGER)
-   .does(new RetentionEvent.HoldPlaced(Optional.empty(), Optional.empty(), Map.of(RetentionEvent.REASON, new Value.Text("An inquest."))));
+  void a_review_in_which_no_step_applies_counts_as_closed_on_the_day_of_its_referral() {
+    ReviewType type =
+        PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(afterADeath("m")));
+    var framework = Northshire.version(1, TestDates.day("Thu 1 Jan 2026"), type);
+    CaseScenario story =
+        CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+            .on("Wed 1 Apr 2026 9:00")
+            .by(PeopleFixtures.MANAGER)
+            .does(
+                new RetentionEvent.HoldPlaced(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(RetentionEvent.REASON, new Value.Text("An inquest."))));
 
- assertEquals(Optional.of(TestDates.day("Mon 2 Mar 2026")), new CaseSummariser(story.caseFile(), story.assessment()).summarise("case").reviews().get(0).ended());
-}
+    assertEquals(
+        Optional.of(TestDates.day("Mon 2 Mar 2026")),
+        new CaseSummariser(story.caseFile(), story.assessment())
+            .summarise("case")
+            .reviews()
+            .get(0)
+            .ended());
+  }
 
-@Test
+  @Test
   void two_steps_after_each_other_keep_what_comes_after_them_waiting() {
     CaseScenario story =
         with(afterADeath("m", any("n")), afterADeath("n", any("m")), step("b", any("m")));

@@ -103,14 +103,17 @@ class ImportedActionsTest {
   }
 
   @Test
-void stays_overdue_in_an_earlier_year_when_it_goes_into_a_log() throws Exception {
- LocalDate yearEnd = LocalDate.of(2021, 3, 31);
- done(plan(",,Renew the posters.,mkcc,1/3/2021,Open", TRACK, ""));
+  void stays_overdue_in_an_earlier_year_when_it_goes_into_a_log() throws Exception {
+    LocalDate yearEnd = LocalDate.of(2021, 3, 31);
+    done(plan(",,Renew the posters.,mkcc,1/3/2021,Open", TRACK, ""));
 
- assertThat(summaries().asAt(yearEnd).includingConflicts()).flatExtracting(ReviewSummary::actions).singleElement().matches(action -> action.isOverdue(yearEnd));
-}
+    assertThat(summaries().asAt(yearEnd).includingConflicts())
+        .flatExtracting(ReviewSummary::actions)
+        .singleElement()
+        .matches(action -> action.isOverdue(yearEnd));
+  }
 
-@Test
+  @Test
   void is_a_task_for_an_owner_who_cannot_open_its_log() throws Exception {
     TenantUser owner = ReportingFixture.user("mk-together", "sunil-mehra");
     String agency =

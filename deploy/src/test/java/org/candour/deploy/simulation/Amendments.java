@@ -64,7 +64,8 @@ record Amendments(World world, String reference) {
                 manager,
                 scope,
                 new ErasureCommand.EraseItems(items, "At their request."),
-                options)); world.tally().erased(reference);
+                options));
+    world.tally().erased(reference);
   }
 
   void declareConflict(PersonId person) {

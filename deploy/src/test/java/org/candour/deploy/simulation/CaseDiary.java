@@ -1,16 +1,5 @@
 package org.candour.deploy.simulation;
 
-import java.util.function.Predicate;
-import org.candour.domain.time.LondonTime;
-import org.candour.engine.validation.KnownEntry;
-import java.util.Set;
-import org.candour.domain.journal.DecisionEvent;
-import org.candour.engine.assessment.InvitedReconsideration;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.domain.journal.EntryFlag;
-import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.ProgressEvent;
-import org.candour.engine.assessment.StepDeadline;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,18 +7,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Dates a case's milestones by the simulation's clock. It takes from the case only what a person
@@ -59,35 +59,58 @@ final class CaseDiary {
     tallied.limit = FirstLimit.of(review).map(FirstLimit::due).orElse(TalliedReview.NEVER);
     tallied.limitMet = finished(underFirstLimit(review));
     tallied.signedOff = signedOff(review);
-    tallied.closed = closed(review, today); tallied.concerns = concerns(state, review);
+    tallied.closed = closed(review, today);
+    tallied.concerns = concerns(state, review);
     review.steps().stream()
         .filter(StepStatus::doneOutside)
         .forEach(status -> released(status.step(), finished(List.of(status))));
   }
 
   /** Simulated meetings wait for a quorum, so none is inquorate. */
-private Map<Measure, List<LocalDate>> concerns(CaseState state, ReviewStatus review) {
- boolean sentBack = review.steps().stream().anyMatch(status -> status.state() == StepStatus.State.RETURNED || InvitedReconsideration.isChallenge(status));
- return Map.of(
-  Measure.DEADLINE_MISSED, passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
-  Measure.DEADLINE_OVERDUE, passed(review, Set.of(StepDeadline.State.OVERDUE)),
-  Measure.DISSENT, days(state, act -> act.event() instanceof DecisionEvent.DisagreementRaised),
-  Measure.EXTENDED, days(state, act -> act.event() instanceof ProgressEvent.Extended),
-  Measure.OVERRIDDEN, days(state, act -> !(act.event() instanceof ReviewEvent.CaseSetAside) && act.entry().verdict().marks().stream().anyMatch(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)),
-  Measure.UNANSWERED, sentBack ? List.of(tallied.received) : List.of());
-}
+  private Map<Measure, List<LocalDate>> concerns(CaseState state, ReviewStatus review) {
+    boolean sentBack =
+        review.steps().stream()
+            .anyMatch(
+                status ->
+                    status.state() == StepStatus.State.RETURNED
+                        || InvitedReconsideration.isChallenge(status));
+    return Map.of(
+        Measure.DEADLINE_MISSED,
+            passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
+        Measure.DEADLINE_OVERDUE, passed(review, Set.of(StepDeadline.State.OVERDUE)),
+        Measure.DISSENT,
+            days(state, act -> act.event() instanceof DecisionEvent.DisagreementRaised),
+        Measure.EXTENDED, days(state, act -> act.event() instanceof ProgressEvent.Extended),
+        Measure.OVERRIDDEN,
+            days(
+                state,
+                act ->
+                    !(act.event() instanceof ReviewEvent.CaseSetAside)
+                        && act.entry().verdict().marks().stream()
+                            .anyMatch(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)),
+        Measure.UNANSWERED, sentBack ? List.of(tallied.received) : List.of());
+  }
 
-private List<LocalDate> days(CaseState state, Predicate<KnownEntry> wanted) {
- return state.file().journal().active().filter(wanted).map(act -> acts.get(act.sequence())).toList();
-}
+  private List<LocalDate> days(CaseState state, Predicate<KnownEntry> wanted) {
+    return state
+        .file()
+        .journal()
+        .active()
+        .filter(wanted)
+        .map(act -> acts.get(act.sequence()))
+        .toList();
+  }
 
-/** A deadline that had passed before the referral counts from the referral. */
-private List<LocalDate> passed(ReviewStatus review, Set<StepDeadline.State> states) {
- return review.due().stream().filter(due -> !due.target() && states.contains(due.state()))
-   .flatMap(due -> due.dueBefore().stream()).map(end -> Collections.max(List.of(LondonTime.dayOf(end), tallied.received))).toList();
-}
+  /** A deadline that had passed before the referral counts from the referral. */
+  private List<LocalDate> passed(ReviewStatus review, Set<StepDeadline.State> states) {
+    return review.due().stream()
+        .filter(due -> !due.target() && states.contains(due.state()))
+        .flatMap(due -> due.dueBefore().stream())
+        .map(end -> Collections.max(List.of(LondonTime.dayOf(end), tallied.received)))
+        .toList();
+  }
 
-private static Optional<DecisionOption> option(ReviewOutcome outcome) {
+  private static Optional<DecisionOption> option(ReviewOutcome outcome) {
     return ((Step.Decision) outcome.decision().step()).option(outcome.option());
   }
 

@@ -138,14 +138,14 @@ final class Cast {
   }
 
   /** Adds a member of the business unit who takes no tasks. */
-PersonId addUnitReader() {
- Role role = roles.get(manager);
- PersonId person = fill(new Opening("unit-reader", List.of(role.agency()), role.holding()));
- roles.remove(person);
- return person;
-}
+  PersonId addUnitReader() {
+    Role role = roles.get(manager);
+    PersonId person = fill(new Opening("unit-reader", List.of(role.agency()), role.holding()));
+    roles.remove(person);
+    return person;
+  }
 
-static String address(PersonId person) {
+  static String address(PersonId person) {
     return person.value() + "@example.org";
   }
 

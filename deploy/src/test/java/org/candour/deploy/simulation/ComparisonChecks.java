@@ -1,38 +1,55 @@
 package org.candour.deploy.simulation;
 
-import org.candour.application.reporting.comparison.ComparisonService;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.figures.Measure;
+
 /** Reads Compare and its downloads, if the reader may. */
 record ComparisonChecks(World world, Reading reading) {
 
   void page() {
-    compare(Comparison.ALL_TYPES).ifPresent(all -> {
-      page(all, reading);
-      for (String concept : all.concepts()) {
-        page(compare(concept).orElseThrow(), reading.of(Tally.Scope.of(concept, review -> review.type.concept().equals(concept))));
-      }
-    });
+    compare(Comparison.ALL_TYPES)
+        .ifPresent(
+            all -> {
+              page(all, reading);
+              for (String concept : all.concepts()) {
+                page(
+                    compare(concept).orElseThrow(),
+                    reading.of(
+                        Tally.Scope.of(concept, review -> review.type.concept().equals(concept))));
+              }
+            });
   }
 
   private static void page(Comparison comparison, Reading reading) {
     comparison.charts().forEach(reading.in("Compare")::expectChart);
     MeasuresResponse.Compared response = MeasuresResponse.of(comparison).partnerships().get(0);
     Reading api = reading.in("Compare API");
-    api.expectRows(response.measures().stream().map(each -> List.of(each.label(), String.valueOf(each.value()))).toList(), 0);
-    api.expect(response.outcomes().stream().mapToLong(share -> share.decisions().orElseThrow()).sum(), Measure.DECISIONS);
+    api.expectRows(
+        response.measures().stream()
+            .map(each -> List.of(each.label(), String.valueOf(each.value())))
+            .toList(),
+        0);
+    api.expect(
+        response.outcomes().stream().mapToLong(share -> share.decisions().orElseThrow()).sum(),
+        Measure.DECISIONS);
   }
 
   void downloads() {
-    compare(Comparison.ALL_TYPES).ifPresent(all -> {
-      reading.in("Comparison paper").expectPaper(all.toPaper());
-      reading.in("Comparison spreadsheet").expectRows(Reading.sheet(all.toSpreadsheet(Measure.REFERRALS), "Figures"), 2);
-    });
+    compare(Comparison.ALL_TYPES)
+        .ifPresent(
+            all -> {
+              reading.in("Comparison paper").expectPaper(all.toPaper());
+              reading
+                  .in("Comparison spreadsheet")
+                  .expectRows(Reading.sheet(all.toSpreadsheet(Measure.REFERRALS), "Figures"), 2);
+            });
   }
 
   private Optional<Comparison> compare(String type) {
-    return new ComparisonService(world.services().queries()).compare(reading.reader(), new Comparison.Choice(reading.period().id(), "1", type));
+    return new ComparisonService(world.services().queries())
+        .compare(reading.reader(), new Comparison.Choice(reading.period().id(), "1", type));
   }
 }

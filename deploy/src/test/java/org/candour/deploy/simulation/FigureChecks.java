@@ -1,16 +1,17 @@
 package org.candour.deploy.simulation;
 
-import org.candour.application.common.request.PrimaryRole;
-import java.util.List;
-import org.candour.application.reporting.figures.Measure;
+import java.time.LocalDate;
 import java.time.Month;
+import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.time.ReportPeriod;
-import java.util.stream.Stream;
-import java.time.LocalDate;
+
 /** Compares every place that shows a figure with the tally. */
 final class FigureChecks {
   private final World world;
@@ -58,12 +59,18 @@ final class FigureChecks {
   /** Checks only what every place counts with, back to the earliest import. */
   void checkCounting() {
     TenantUser manager = world.cast().manager();
-    ReviewSummaries summaries = world.services().queries().read(manager, request -> new ReviewSummaryQuery(request).read()).orElseThrow();
+    ReviewSummaries summaries =
+        world
+            .services()
+            .queries()
+            .read(manager, request -> new ReviewSummaryQuery(request).read())
+            .orElseThrow();
     for (int months : List.of(ReportPeriod.QUARTER, ReportPeriod.YEAR)) {
       for (ReportPeriod period : periods(months, since.minusYears(1))) {
         Figures figures = Figures.of(world.framework(), summaries, period);
         for (Measure measure : Measure.values()) {
-          List<String> rows = figures.rows(measure).stream().map(row -> row.review().reference()).sorted().toList();
+          List<String> rows =
+              figures.rows(measure).stream().map(row -> row.review().reference()).sorted().toList();
           reading(manager, period).expectCounted(rows, measure);
         }
       }
@@ -73,13 +80,19 @@ final class FigureChecks {
   /** Sends the reports on the year and the quarter that have just ended. */
   void sendReports() {
     for (int months : List.of(ReportPeriod.YEAR, ReportPeriod.QUARTER)) {
-      reports.send(reading(world.cast().manager(), periods(months, since).get(1)), readers.withRole(PrimaryRole.SCRUTINEER));
+      reports.send(
+          reading(world.cast().manager(), periods(months, since).get(1)),
+          readers.withRole(PrimaryRole.SCRUTINEER));
     }
   }
 
   /** Returns the periods since a day, latest first. */
   private List<ReportPeriod> periods(int months, LocalDate first) {
-    return Stream.iterate(ReportPeriod.containing(world.clock().today(), Month.APRIL, months), period -> !period.last().isBefore(first), ReportPeriod::previous).toList();
+    return Stream.iterate(
+            ReportPeriod.containing(world.clock().today(), Month.APRIL, months),
+            period -> !period.last().isBefore(first),
+            ReportPeriod::previous)
+        .toList();
   }
 
   private Reading reading(TenantUser reader, ReportPeriod period) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** Where figures were compared with the tally, and how they disagreed. */
 final class Findings {
   private final SimulatedClock clock;

@@ -37,7 +37,7 @@ import org.candour.engine.progress.ReviewOutcome;
 final class Imports {
   static final String WORDING = "Invented action ";
 
-private static final String NO_REVIEW = "No review";
+  private static final String NO_REVIEW = "No review";
   private static final List<String> REVIEW_COLUMNS =
       List.of(
           "Reference",

@@ -1,6 +1,5 @@
 package org.candour.deploy.simulation;
 
-import org.candour.application.meetings.minutes.MinutesPart;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.meetings.packs.PackDispatch;
@@ -113,13 +113,18 @@ record MeetingWork(Visit visit) {
             .view(visit.user(), meeting.body(), meeting.meeting(), Optional.empty())
             .orElseThrow();
     if (draft.state() == MinutesView.State.CONFIRMED) {
-// The record of their confirmation was withdrawn, so they are corrected and sent again.
-MinutesPart part = draft.parts().get(0);
-MinutesCommand.WriteMinutes correction = new MinutesCommand.WriteMinutes(part.id(), "Correction " + draft.version(), part.versionTag());
-Attempts.submit(options -> minutes.execute(visit.user(), meeting.body(), meeting.meeting(), correction, options));
-return minute(meeting);
-}
-PersonId chair = new PersonId(draft.chairs().get(0).id());
+      // The record of their confirmation was withdrawn, so they are corrected and sent again.
+      MinutesPart part = draft.parts().get(0);
+      MinutesCommand.WriteMinutes correction =
+          new MinutesCommand.WriteMinutes(
+              part.id(), "Correction " + draft.version(), part.versionTag());
+      Attempts.submit(
+          options ->
+              minutes.execute(
+                  visit.user(), meeting.body(), meeting.meeting(), correction, options));
+      return minute(meeting);
+    }
+    PersonId chair = new PersonId(draft.chairs().get(0).id());
     Attempts.submit(
         options ->
             minutes.execute(

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Measure;
+
 /** A way in which a headline states a figure, which is the sum of these measures. */
 record Phrase(Pattern pattern, List<Measure> measures) {
   static final List<Phrase> ALL =
@@ -23,16 +24,24 @@ record Phrase(Pattern pattern, List<Measure> measures) {
           of("published # review", Measure.REVIEWS_PUBLISHED),
           of("We completed (?:all )?#", Measure.ACTIONS_COMPLETED),
           of("# of \\d+ (actions? )?\\w+ completed", Measure.ACTIONS_COMPLETED),
-          of("of # actions? \\w+ (overdue|completed)", Measure.ACTIONS_COMPLETED, Measure.ACTIONS_OPEN, Measure.ACTIONS_OVERDUE),
+          of(
+              "of # actions? \\w+ (overdue|completed)",
+              Measure.ACTIONS_COMPLETED,
+              Measure.ACTIONS_OPEN,
+              Measure.ACTIONS_OVERDUE),
           of("(?<!of )#( of \\d+)? actions? (\\w+ )?overdue", Measure.ACTIONS_OVERDUE),
           of("# overdue action", Measure.ACTIONS_OVERDUE),
           of("# actions? we checked", Measure.IMPACT_CHECKED));
 
   private static Phrase of(String words, Measure... measures) {
-    return new Phrase(Pattern.compile(words.replace("#", "\\b(\\d+|[Nn]o|the only)\\b")), List.of(measures));
+    return new Phrase(
+        Pattern.compile(words.replace("#", "\\b(\\d+|[Nn]o|the only)\\b")), List.of(measures));
   }
 
   Stream<String> numbersIn(String text) {
-    return pattern.matcher(text).results().map(found -> found.group(1).replaceFirst("[Nn]o", "0").replace("the only", "1"));
+    return pattern
+        .matcher(text)
+        .results()
+        .map(found -> found.group(1).replaceFirst("[Nn]o", "0").replace("the only", "1"));
   }
 }

@@ -15,8 +15,8 @@ final class Plot {
     /** Those that lead to the least work. */
     SHALLOW,
     ANY,
-/** A learning review if there can be one, and otherwise the most work. */
-LEARNING,
+    /** A learning review if there can be one, and otherwise the most work. */
+    LEARNING,
     /** Those that lead to the most. */
     DEEP
   }
@@ -57,16 +57,24 @@ LEARNING,
         switch (depth) {
           case SHALLOW -> order.thenComparingLong(id -> work(type, step, id));
           case ANY -> order;
-          case LEARNING -> order.thenComparing(id -> !isLearningReview(step, id)).thenComparingLong(id -> -work(type, step, id));
-case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
+          case LEARNING ->
+              order
+                  .thenComparing(id -> !isLearningReview(step, id))
+                  .thenComparingLong(id -> -work(type, step, id));
+          case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
         });
     return outcomes;
   }
 
   private static boolean isLearningReview(Step step, String outcome) {
-return step instanceof Step.Decision decision && decision.option(outcome).filter(option -> option.concepts().contains("learning-review")).isPresent(); }
+    return step instanceof Step.Decision decision
+        && decision
+            .option(outcome)
+            .filter(option -> option.concepts().contains("learning-review"))
+            .isPresent();
+  }
 
-private static boolean goesBack(Step step, String outcome) {
+  private static boolean goesBack(Step step, String outcome) {
     return !step.effect(outcome).reopens().isEmpty()
         || (step instanceof Step.Endorsement endorsement
             && endorsement

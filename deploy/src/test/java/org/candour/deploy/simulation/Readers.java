@@ -1,14 +1,18 @@
 package org.candour.deploy.simulation;
 
-import org.candour.domain.tenancy.PersonId;
-import java.util.List;
 import java.util.HashSet;
-import org.candour.application.common.request.PrimaryRole;
+import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.TenantUser;
-import java.util.stream.Stream;
 import java.util.Set;
-/** The people who read the figures. They can open different cases, but must be given the same totals. */
+import java.util.stream.Stream;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * The people who read the figures. They can open different cases, but must be given the same
+ * totals.
+ */
 final class Readers {
   private final World world;
   private final Set<String> declared = new HashSet<>();
@@ -18,18 +22,29 @@ final class Readers {
     this.world = world;
   }
 
-  /** Returns the manager, a colleague with a conflict in every case, a scrutineer, a chair and a member. */
+  /**
+   * Returns the manager, a colleague with a conflict in every case, a scrutineer, a chair and a
+   * member.
+   */
   List<TenantUser> all() {
     return Stream.concat(
             Stream.of(world.cast().manager(), withConflicts()),
-            Stream.of(PrimaryRole.SCRUTINEER, PrimaryRole.CHAIR, PrimaryRole.MEMBER).flatMap(role -> withRole(role).stream()))
+            Stream.of(PrimaryRole.SCRUTINEER, PrimaryRole.CHAIR, PrimaryRole.MEMBER)
+                .flatMap(role -> withRole(role).stream()))
         .toList();
   }
 
   Optional<TenantUser> withRole(PrimaryRole role) {
     return world.cast().everyone().stream()
         .map(world.cast()::user)
-        .filter(user -> world.services().queries().resolveCaller(user).filter(caller -> caller.role() == role).isPresent())
+        .filter(
+            user ->
+                world
+                    .services()
+                    .queries()
+                    .resolveCaller(user)
+                    .filter(caller -> caller.role() == role)
+                    .isPresent())
         .findFirst();
   }
 

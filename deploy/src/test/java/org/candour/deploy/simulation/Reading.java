@@ -1,20 +1,27 @@
 package org.candour.deploy.simulation;
 
-import org.candour.document.chart.Chart;
-import org.candour.document.table.UnreadableTableException;
-import java.util.List;
 import java.io.ByteArrayOutputStream;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.document.xlsx.SpreadsheetDownload;
-import org.candour.application.common.command.TenantUser;
-import org.candour.document.table.TableReader;
-import org.candour.domain.time.ReportPeriod;
-import org.candour.document.pdf.GeneratedPaper;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.document.chart.Chart;
+import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
+import org.candour.document.table.TableReader;
+import org.candour.document.table.UnreadableTableException;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.domain.time.ReportPeriod;
+
 /** One person reading one place's figures for a period, with the tally beside them. */
-record Reading(Tally tally, Findings findings, String place, TenantUser reader, ReportPeriod period, Tally.Scope scope) {
+record Reading(
+    Tally tally,
+    Findings findings,
+    String place,
+    TenantUser reader,
+    ReportPeriod period,
+    Tally.Scope scope) {
 
   Reading in(String other) {
     return new Reading(tally, findings, other, reader, period, scope);
@@ -25,7 +32,9 @@ record Reading(Tally tally, Findings findings, String place, TenantUser reader, 
   }
 
   List<String> counted(Measure... measures) {
-    return Stream.of(measures).flatMap(measure -> tally.counted(measure, period, scope).stream()).toList();
+    return Stream.of(measures)
+        .flatMap(measure -> tally.counted(measure, period, scope).stream())
+        .toList();
   }
 
   /** Expects a number to be the sum of these measures. */
@@ -34,32 +43,40 @@ record Reading(Tally tally, Findings findings, String place, TenantUser reader, 
     if (!counted.isEmpty()) {
       findings.compared(place);
     }
-    require(shown.toString().equals(String.valueOf(counted.size())),
+    require(
+        shown.toString().equals(String.valueOf(counted.size())),
         "%s is %s, but the tally has %s".formatted(List.of(measures), shown, counted));
   }
 
   void require(boolean agrees, String otherwise) {
     if (!agrees) {
-      findings.disagreed("%s, %s: %s".formatted(period.label(), scope.name(), otherwise), place + ", read by " + reader.person());
+      findings.disagreed(
+          "%s, %s: %s".formatted(period.label(), scope.name(), otherwise),
+          place + ", read by " + reader.person());
     }
   }
 
-/** Expects each row that is labelled as a measure to have its number in the next cell. */
-void expectRows(List<List<String>> rows, int labelColumn) {
- for (Measure measure : Measure.values()) {
-  rows.stream().filter(row -> List.of(measure.label(), measure.fullLabel()).contains(row.get(labelColumn))).forEach(row -> expect(row.get(labelColumn + 1), measure));
- }
-}
+  /** Expects each row that is labelled as a measure to have its number in the next cell. */
+  void expectRows(List<List<String>> rows, int labelColumn) {
+    for (Measure measure : Measure.values()) {
+      rows.stream()
+          .filter(
+              row -> List.of(measure.label(), measure.fullLabel()).contains(row.get(labelColumn)))
+          .forEach(row -> expect(row.get(labelColumn + 1), measure));
+    }
+  }
 
-/** Expects as many rows as the tally has, and names them if not. */
-void expectCounted(List<String> references, Measure measure) {
- (references.size() == counted(measure).size() ? this : in(place + " " + references)).expect(references.size(), measure);
-}
+  /** Expects as many rows as the tally has, and names them if not. */
+  void expectCounted(List<String> references, Measure measure) {
+    (references.size() == counted(measure).size() ? this : in(place + " " + references))
+        .expect(references.size(), measure);
+  }
 
   /** Expects each column that is named after a measure to add up to it. */
   void expectColumns(List<String> headings, List<List<String>> rows) {
     for (Measure measure : Measure.values()) {
-      int column = Math.max(headings.indexOf(measure.label()), headings.indexOf(measure.fullLabel()));
+      int column =
+          Math.max(headings.indexOf(measure.label()), headings.indexOf(measure.fullLabel()));
       if (column >= 0) {
         expect(sum(rows, column), measure);
       }
@@ -73,7 +90,9 @@ void expectCounted(List<String> references, Measure measure) {
   /** Checks every {@link Phrase} in a text. */
   void expectPhrases(String text) {
     for (Phrase phrase : Phrase.ALL) {
-      phrase.numbersIn(text).forEach(number -> expect(number, phrase.measures().toArray(Measure[]::new)));
+      phrase
+          .numbersIn(text)
+          .forEach(number -> expect(number, phrase.measures().toArray(Measure[]::new)));
     }
   }
 

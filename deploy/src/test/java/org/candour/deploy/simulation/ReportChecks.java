@@ -1,22 +1,23 @@
 package org.candour.deploy.simulation;
 
-import java.util.Map;
-import java.util.List;
-import org.candour.domain.criteria.Facts;
-import java.util.Optional;
-import org.candour.application.reporting.periodreports.PeriodReportView;
-import org.candour.application.reporting.figures.Measure;
-import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.application.common.command.PeriodReportCommand;
-import org.candour.domain.pathway.MatterType;
-import org.candour.application.common.command.TenantUser;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.application.reporting.periodreports.ReportKey;
-import org.candour.application.reporting.periodreports.PeriodReportService;
-import org.candour.api.reporting.periodreports.PeriodReportResponse;
-import org.candour.domain.time.ReportPeriod;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.api.reporting.periodreports.PeriodReportResponse;
+import org.candour.application.common.command.PeriodReportCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.periodreports.PeriodReportService;
+import org.candour.application.reporting.periodreports.PeriodReportView;
+import org.candour.application.reporting.periodreports.ReportKey;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.ReportPeriod;
+
 /** Sends and reads the annual and highlight reports. */
 final class ReportChecks {
   /** The measure in each row of a table, by the table's title. */
@@ -24,7 +25,8 @@ final class ReportChecks {
       Map.of(
           "Referrals", List.of(Measure.REFERRALS, Measure.CLOSED, Measure.OPEN),
           "Timeliness of reviews that have a time limit", List.of(Measure.ON_TIME, Measure.LATE),
-          "Actions", List.of(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_OPEN, Measure.ACTIONS_OVERDUE));
+          "Actions",
+              List.of(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_OPEN, Measure.ACTIONS_OVERDUE));
 
   /** The measure that a table's rows add up to. */
   private static final Map<String, Measure> BREAKDOWNS =
@@ -42,28 +44,38 @@ final class ReportChecks {
   /** Returns the reports on a period of this length that count reviews. */
   private List<ReviewType> types(ReportPeriod period) {
     return world.framework().matterTypes().stream()
-        .filter(type -> PeriodReportTemplate.of(type).stream()
-            .filter(template -> template.months() == period.months())
-            .flatMap(template -> template.sections().stream())
-            .anyMatch(section -> section.shows().stream().anyMatch(PeriodReportTemplate.Listing::isStatistic)))
+        .filter(
+            type ->
+                PeriodReportTemplate.of(type).stream()
+                    .filter(template -> template.months() == period.months())
+                    .flatMap(template -> template.sections().stream())
+                    .anyMatch(
+                        section ->
+                            section.shows().stream()
+                                .anyMatch(PeriodReportTemplate.Listing::isStatistic)))
         .toList();
   }
 
   /** Writes and sends the first report on the period that has just ended. */
   void send(Reading reading, Optional<TenantUser> scrutineer) {
-    for (ReviewType type : types(reading.period()).stream().filter(this::countsReferrals).limit(1).toList()) {
+    for (ReviewType type :
+        types(reading.period()).stream().filter(this::countsReferrals).limit(1).toList()) {
       TenantUser unit = reading.reader();
-      Map<String, Value> answers = world.answers().to(type.referral().questions(), "", Facts.none());
+      Map<String, Value> answers =
+          world.answers().to(type.referral().questions(), "", Facts.none());
       answers.put(MatterType.TITLE, new Value.Text("Report on " + reading.period().label()));
       answers.remove(PeriodReportTemplate.PERIOD_DATE);
-      Attempts.submit(options -> world.casework().matters().open(unit, type.id(), answers, options));
+      Attempts.submit(
+          options -> world.casework().matters().open(unit, type.id(), answers, options));
       ReportKey key = new ReportKey(type.id(), reading.period().id());
       for (PeriodReportView.Section section : reports.view(unit, key).orElseThrow().sections()) {
         if (section.isMissing()) {
           write(key, section, section.canWrite() ? unit : scrutineer.orElseThrow());
         }
       }
-      PeriodReportView view = Attempts.submit(options -> reports.send(unit, key, world.services().attachments(), options));
+      PeriodReportView view =
+          Attempts.submit(
+              options -> reports.send(unit, key, world.services().attachments(), options));
       expect(reading.in("Sent report"), view);
       sent.put(key, numbers(view));
     }
@@ -76,30 +88,43 @@ final class ReportChecks {
 
   private void write(ReportKey key, PeriodReportView.Section section, TenantUser author) {
     if (!section.canWrite()) {
-      PeriodReportCommand request = new PeriodReportCommand.RequestSection(section.id(), author.person(), world.clock().today().plusDays(7));
+      PeriodReportCommand request =
+          new PeriodReportCommand.RequestSection(
+              section.id(), author.person(), world.clock().today().plusDays(7));
       Attempts.submit(options -> reports.execute(world.cast().manager(), key, request, options));
     }
-    PeriodReportCommand write = new PeriodReportCommand.WriteSection(section.id(), "We worked together.", section.revision());
+    PeriodReportCommand write =
+        new PeriodReportCommand.WriteSection(
+            section.id(), "We worked together.", section.revision());
     Attempts.submit(options -> reports.execute(author, key, write, options));
   }
 
-  /** A sent report keeps its figures, and tells the business unit if the record now gives others. */
+  /**
+   * A sent report keeps its figures, and tells the business unit if the record now gives others.
+   */
   void read(Reading any) {
-    Reading reading = any.in(any.period().months() == ReportPeriod.YEAR ? "Annual report" : "Highlight report");
+    Reading reading =
+        any.in(any.period().months() == ReportPeriod.YEAR ? "Annual report" : "Highlight report");
     for (ReviewType type : types(reading.period())) {
       ReportKey key = new ReportKey(type.id(), reading.period().id());
-      reports.view(reading.reader(), key).filter(PeriodReportView::whole).ifPresent(view -> {
-        if (sent.containsKey(key)) {
-          readSent(reading, key, view);
-        } else {
-          expect(reading, view);
-        }
-      });
+      reports
+          .view(reading.reader(), key)
+          .filter(PeriodReportView::whole)
+          .ifPresent(
+              view -> {
+                if (sent.containsKey(key)) {
+                  readSent(reading, key, view);
+                } else {
+                  expect(reading, view);
+                }
+              });
     }
   }
 
   private void readSent(Reading reading, ReportKey key, PeriodReportView view) {
-    reading.require(numbers(view).equals(sent.get(key)), "it was sent with " + sent.get(key) + ", but now has " + numbers(view));
+    reading.require(
+        numbers(view).equals(sent.get(key)),
+        "it was sent with " + sent.get(key) + ", but now has " + numbers(view));
     PeriodReportView redrafted = reports.withSources(reading.reader(), key).orElseThrow();
     expect(reading, redrafted);
     if (view.caller().inBusinessUnit() && !numbers(redrafted).equals(sent.get(key))) {
@@ -119,21 +144,33 @@ final class ReportChecks {
   /** The API's response is read, because it has the page's tables cell for cell. */
   private void expect(Reading reading, PeriodReportView view) {
     for (PeriodReportResponse.SectionResponse section : PeriodReportResponse.of(view).sections()) {
-      Reading part = reading.of(scope(view, List.of(view.section(section.id()).orElseThrow().template())));
+      Reading part =
+          reading.of(scope(view, List.of(view.section(section.id()).orElseThrow().template())));
       section.tables().forEach(table -> expect(part, table));
     }
-    List<PeriodReportTemplate.Section> counting = view.template().sections().stream().filter(section -> !section.shows().isEmpty()).toList();
-    List<PeriodReportTemplate.Section> timed = counting.stream().filter(section -> section.shows().contains(PeriodReportTemplate.Listing.TIMELINESS)).toList();
-    view.brief().ifPresent(brief -> {
-      Reading inBrief = reading.in("Report in brief").of(scope(view, counting));
-      inBrief.expectPhrases(brief.headline());
-      brief.rows().stream().map(cells -> String.join(" ", cells))
-          .forEach(line -> (line.contains("time limit") ? inBrief.of(scope(view, timed)) : inBrief).expectPhrases(line));
-    });
+    List<PeriodReportTemplate.Section> counting =
+        view.template().sections().stream().filter(section -> !section.shows().isEmpty()).toList();
+    List<PeriodReportTemplate.Section> timed =
+        counting.stream()
+            .filter(section -> section.shows().contains(PeriodReportTemplate.Listing.TIMELINESS))
+            .toList();
+    view.brief()
+        .ifPresent(
+            brief -> {
+              Reading inBrief = reading.in("Report in brief").of(scope(view, counting));
+              inBrief.expectPhrases(brief.headline());
+              brief.rows().stream()
+                  .map(cells -> String.join(" ", cells))
+                  .forEach(
+                      line ->
+                          (line.contains("time limit") ? inBrief.of(scope(view, timed)) : inBrief)
+                              .expectPhrases(line));
+            });
   }
 
   private static void expect(Reading reading, PeriodReportResponse.TableResponse table) {
-    List<List<String>> rows = table.lines().stream().map(PeriodReportResponse.LineResponse::cells).toList();
+    List<List<String>> rows =
+        table.lines().stream().map(PeriodReportResponse.LineResponse::cells).toList();
     List<Measure> measures = ROWS.getOrDefault(table.title(), List.of());
     for (int row = 0; row < measures.size(); row++) {
       reading.expect(rows.isEmpty() ? "0" : rows.get(row).get(1), measures.get(row));
@@ -148,10 +185,15 @@ final class ReportChecks {
     table.headline().ifPresent(reading::expectPhrases);
   }
 
-  private static Tally.Scope scope(PeriodReportView view, List<PeriodReportTemplate.Section> sections) {
+  private static Tally.Scope scope(
+      PeriodReportView view, List<PeriodReportTemplate.Section> sections) {
     return sections.stream().anyMatch(section -> section.counts().isEmpty())
         ? Tally.Scope.ALL
-        : Tally.Scope.of(view.type().id() + " " + sections.stream().map(PeriodReportTemplate.Section::id).toList(),
-            review -> sections.stream().anyMatch(section -> section.counts().contains(review.type.id())));
+        : Tally.Scope.of(
+            view.type().id()
+                + " "
+                + sections.stream().map(PeriodReportTemplate.Section::id).toList(),
+            review ->
+                sections.stream().anyMatch(section -> section.counts().contains(review.type.id())));
   }
 }

@@ -126,9 +126,11 @@ final class Simulation {
     world.tally().note(CaseState.read(world, played.reference));
   }
 
-  void resume(String reference) { live.add(new LiveCase(reference, new Plot(world.dice(), Plot.Depth.SHALLOW))); }
+  void resume(String reference) {
+    live.add(new LiveCase(reference, new Plot(world.dice(), Plot.Depth.SHALLOW)));
+  }
 
-/** People stop working on a case. */
+  /** People stop working on a case. */
   void drop(String reference) {
     live.removeIf(each -> each.reference.equals(reference));
   }
@@ -194,7 +196,8 @@ final class Simulation {
 
   private void play(LiveCase played) {
     CaseState state = CaseState.read(world, played.reference);
-    world.tally().note(state); observer.changed(state);
+    world.tally().note(state);
+    observer.changed(state);
     if (state.isOver()) {
       note(played, "Over");
       live.remove(played);
@@ -208,7 +211,8 @@ final class Simulation {
           .strike()
           .ifPresent(
               what -> {
-                played.mishaps++; tally(played);
+                played.mishaps++;
+                tally(played);
                 note(played, what);
               });
       return;
@@ -265,7 +269,8 @@ final class Simulation {
     }
     result(TaskPages.perform(new Visit(world, played.plot, user, view, task)));
     CaseState after = CaseState.read(world, played.reference);
-    world.tally().note(after); observer.performed(task, before, after);
+    world.tally().note(after);
+    observer.performed(task, before, after);
     after.current().stream()
         .filter(left -> left.code().equals(task.code()) && left.name().equals(task.name()))
         .flatMap(left -> left.dueBefore().stream())
@@ -284,7 +289,8 @@ final class Simulation {
     if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
       throw new AssertionError("The action is not on its owner's list.");
     }
-    result(ActionWork.advance(world, played.plot, user, played.reference, action)); tally(played);
+    result(ActionWork.advance(world, played.plot, user, played.reference, action));
+    tally(played);
   }
 
   private void note(LiveCase played, String what) {

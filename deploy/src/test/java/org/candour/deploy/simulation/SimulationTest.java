@@ -42,7 +42,11 @@ class SimulationTest {
                   simulation.finish();
                   Imports imports = new Imports(world);
                   imports.plan(imports.review(world.clock().today().minusYears(1), true));
-if (CASES > 0 || goesFurthest(policy, seed)) { figures.check(); } else { figures.checkCounting(); }
+                  if (CASES > 0 || goesFurthest(policy, seed)) {
+                    figures.check();
+                  } else {
+                    figures.checkCounting();
+                  }
                 }));
   }
 
@@ -56,7 +60,10 @@ if (CASES > 0 || goesFurthest(policy, seed)) { figures.check(); } else { figures
                 seed,
                 "-under-way",
                 TaskChecks::new,
-                (world, simulation, figures) -> { bringIn(simulation, world.reviewTypes()); figures.checkCounting(); }));
+                (world, simulation, figures) -> {
+                  bringIn(simulation, world.reviewTypes());
+                  figures.checkCounting();
+                }));
   }
 
   @TestFactory
@@ -112,11 +119,15 @@ if (CASES > 0 || goesFurthest(policy, seed)) { figures.check(); } else { figures
       FigureChecks figures = new FigureChecks(world);
       try {
         script.play(world, simulation, figures);
-        
+
       } finally {
         Files.write(
             Files.createDirectories(LOGS).resolve(policy.id() + "-" + seed + logSuffix + ".txt"),
-            Stream.of(simulation.log(), world.tally().lines(), List.of("Compared: " + figures.findings().comparisons()), figures.findings().disagreements())
+            Stream.of(
+                    simulation.log(),
+                    world.tally().lines(),
+                    List.of("Compared: " + figures.findings().comparisons()),
+                    figures.findings().disagreements())
                 .flatMap(List::stream)
                 .toList());
       }
@@ -152,5 +163,7 @@ if (CASES > 0 || goesFurthest(policy, seed)) { figures.check(); } else { figures
     }
   }
 
-private static boolean goesFurthest(Policy policy, long seed) { return (seed + Policy.all().indexOf(policy)) % Policy.all().size() == 0; }
+  private static boolean goesFurthest(Policy policy, long seed) {
+    return (seed + Policy.all().indexOf(policy)) % Policy.all().size() == 0;
+  }
 }

@@ -46,11 +46,14 @@ final class TalliedAction {
     if (last == null) {
       return false;
     }
-    LocalDate by = due.floorEntry(end).getValue(); boolean pastDue = end.isAfter(by);
+    LocalDate by = due.floorEntry(end).getValue();
+    boolean pastDue = end.isAfter(by);
     return switch (measure) {
       case ACTIONS_COMPLETED -> last.getValue() == State.DONE && period.contains(last.getKey());
-      case ACTIONS_ON_TIME, ACTIONS_LATE -> counts(Measure.ACTIONS_COMPLETED, period, end) && last.getKey().isAfter(by) == (measure == Measure.ACTIONS_LATE);
-case ACTIONS_OPEN -> last.getValue() == State.OPEN && !pastDue;
+      case ACTIONS_ON_TIME, ACTIONS_LATE ->
+          counts(Measure.ACTIONS_COMPLETED, period, end)
+              && last.getKey().isAfter(by) == (measure == Measure.ACTIONS_LATE);
+      case ACTIONS_OPEN -> last.getValue() == State.OPEN && !pastDue;
       case ACTIONS_OVERDUE -> last.getValue() == State.OPEN && pastDue;
       case IMPACT_CHECKED -> checks.stream().anyMatch(period::contains);
       default -> false;

@@ -1,9 +1,9 @@
 package org.candour.deploy.simulation;
 
-import java.util.Map;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,8 +33,8 @@ final class TalliedReview {
   LocalDate published = NEVER;
   LocalDate closed = NEVER;
 
-/** The days on which each of a scrutineer's concerns arose. */
-Map<Measure, List<LocalDate>> concerns = Map.of();
+  /** The days on which each of a scrutineer's concerns arose. */
+  Map<Measure, List<LocalDate>> concerns = Map.of();
 
   TalliedReview(ReviewType type, LocalDate received) {
     this.type = type;
@@ -52,7 +52,7 @@ Map<Measure, List<LocalDate>> concerns = Map.of();
   /** Whether a measure counts it in a period that has run until {@code end}. */
   boolean counts(Measure measure, ReportPeriod period, LocalDate end) {
     LocalDate concluded = Collections.min(List.of(signedOff, published));
-List<LocalDate> arose = concerns.getOrDefault(measure, List.of());
+    List<LocalDate> arose = concerns.getOrDefault(measure, List.of());
     return switch (measure) {
       case REFERRALS -> period.contains(received);
       case CLOSED -> period.contains(closed);
@@ -62,12 +62,20 @@ List<LocalDate> arose = concerns.getOrDefault(measure, List.of());
       case LATE ->
           Stream.of(limitMet, closed, end).allMatch(limit::isBefore)
               && period.contains(Collections.max(List.of(limit.plusDays(1), received)));
-      case REVIEWS_UNDER_WAY -> isFull() && !decided.isAfter(end) && concluded.isAfter(end) && closed.isAfter(end);
+      case REVIEWS_UNDER_WAY ->
+          isFull() && !decided.isAfter(end) && concluded.isAfter(end) && closed.isAfter(end);
       case REVIEWS_CONCLUDED -> isFull() && period.contains(concluded);
       case REVIEWS_PUBLISHED -> isFull() && period.contains(published);
-      case DEADLINE_MISSED, INQUORATE, DISSENT, OVERRIDDEN, EXTENDED -> arose.stream().anyMatch(period::contains);
-case DEADLINE_OVERDUE, UNANSWERED -> arose.stream().anyMatch(day -> !day.isAfter(end));
-case ACTIONS_ON_TIME, ACTIONS_LATE, ACTIONS_COMPLETED, ACTIONS_OPEN, ACTIONS_OVERDUE, IMPACT_CHECKED -> false;
+      case DEADLINE_MISSED, INQUORATE, DISSENT, OVERRIDDEN, EXTENDED ->
+          arose.stream().anyMatch(period::contains);
+      case DEADLINE_OVERDUE, UNANSWERED -> arose.stream().anyMatch(day -> !day.isAfter(end));
+      case ACTIONS_ON_TIME,
+          ACTIONS_LATE,
+          ACTIONS_COMPLETED,
+          ACTIONS_OPEN,
+          ACTIONS_OVERDUE,
+          IMPACT_CHECKED ->
+          false;
     };
   }
 

@@ -38,9 +38,11 @@ final class Tally {
       String name, Predicate<Optional<TalliedReview>> reviews, Predicate<TalliedAction> actions) {
     static final Scope ALL = new Scope("all", review -> true, action -> true);
 
-    Scope ownedBy(String agency) { return new Scope(agency, reviews, action -> action.agency.equals(agency)); }
+    Scope ownedBy(String agency) {
+      return new Scope(agency, reviews, action -> action.agency.equals(agency));
+    }
 
-static Scope of(String name, Predicate<TalliedReview> wanted) {
+    static Scope of(String name, Predicate<TalliedReview> wanted) {
       return new Scope(name, review -> review.filter(wanted).isPresent(), action -> true);
     }
   }
@@ -74,9 +76,14 @@ static Scope of(String name, Predicate<TalliedReview> wanted) {
   }
 
   /** History that was imported into a case is deleted when the whole case is erased. */
-void erased(String reference) { actions.keySet().removeIf(key -> key.reference().equals(reference) && key.action().startsWith(Imports.WORDING)); }
+  void erased(String reference) {
+    actions
+        .keySet()
+        .removeIf(
+            key -> key.reference().equals(reference) && key.action().startsWith(Imports.WORDING));
+  }
 
-void restored(String reference) {
+  void restored(String reference) {
     setAside.remove(reference);
   }
 

@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.LocalDate;
 import java.time.Month;
 import java.util.ArrayList;
@@ -19,7 +20,23 @@ import org.candour.domain.time.ReportPeriod;
 /** Two reporting years in one partnership, with the figures checked as they pass. */
 final class TwoYears {
   private static final int MONTHS = 24;
-private static final List<String> PLACES = List.of("Home","Actions","Overview","Overview API","Board paper","Public board paper","Review log","Review log spreadsheet","Compare","Compare API","Comparison paper","Comparison spreadsheet","Annual report","Report in brief","Sent report");
+  private static final List<String> PLACES =
+      List.of(
+          "Home",
+          "Actions",
+          "Overview",
+          "Overview API",
+          "Board paper",
+          "Public board paper",
+          "Review log",
+          "Review log spreadsheet",
+          "Compare",
+          "Compare API",
+          "Comparison paper",
+          "Comparison spreadsheet",
+          "Annual report",
+          "Report in brief",
+          "Sent report");
 
   private final World world;
   private final Simulation simulation;
@@ -48,18 +65,24 @@ private static final List<String> PLACES = List.of("Home","Actions","Overview","
     planYearEnd();
     on(month(8), this::eraseEnded);
     on(month(22), this::eraseEnded);
-    for (int month = 0; month < MONTHS; month++) { on(month(month).plusDays(20), month == 9 || month == 18 ? checks::check : checks::checkCounting); }
+    for (int month = 0; month < MONTHS; month++) {
+      on(
+          month(month).plusDays(20),
+          month == 9 || month == 18 ? checks::check : checks::checkCounting);
+    }
     while (!calendar.isEmpty()) {
       Map.Entry<LocalDate, List<Runnable>> next = calendar.pollFirstEntry();
       simulation.playUntil(next.getKey());
       next.getValue().forEach(Runnable::run);
     }
-    simulation.playUntil(month(MONTHS)); checks.check(); assertThat(checks.findings().comparisons().keySet()).as("the places in which a figure was found").containsAll(PLACES);
+    simulation.playUntil(month(MONTHS));
+    checks.check();
+    assertThat(checks.findings().comparisons().keySet())
+        .as("the places in which a figure was found")
+        .containsAll(PLACES);
   }
 
-  /**
-   * Types take turns. Full reviews begin early, just before 31 March and too late to finish.
-   */
+  /** Types take turns. Full reviews begin early, just before 31 March and too late to finish. */
   private void planReferrals() {
     List<ReviewType> types = world.dice().shuffled(world.reviewTypes());
     for (int turn = 0; turn < MONTHS / 6; turn++) {
@@ -72,7 +95,8 @@ private static final List<String> PLACES = List.of("Home","Actions","Overview","
     List<LocalDate> days = List.of(month(1), month(12).minusDays(8), month(22));
     for (int turn = 0; turn < days.size(); turn++) {
       ReviewType type = full.get(turn % full.size());
-      Plot.Depth depth = turn == 0 ? Plot.Depth.LEARNING : Plot.Depth.DEEP; on(days.get(turn), () -> simulation.refer(type, depth));
+      Plot.Depth depth = turn == 0 ? Plot.Depth.LEARNING : Plot.Depth.DEEP;
+      on(days.get(turn), () -> simulation.refer(type, depth));
     }
   }
 
@@ -113,7 +137,12 @@ private static final List<String> PLACES = List.of("Home","Actions","Overview","
                 simulation.drop(duplicate);
                 new Amendments(world, duplicate).setAside();
               });
-          on(month(23), () -> { new Amendments(world, duplicate).restore(); simulation.resume(duplicate); });
+          on(
+              month(23),
+              () -> {
+                new Amendments(world, duplicate).restore();
+                simulation.resume(duplicate);
+              });
         });
     on(
         month(12),

@@ -99,11 +99,22 @@ public record ActionSummary(
   }
 
   /** Returns this action, under its own id, with the time for which it was an open imported one. */
-public ActionSummary openSince(ActionSummary past) {
-return continuing(new ActionSummary(id, false, recommendation, past.agency, past.due, past.status, past.done, Optional.empty(), past.agreed(), Optional.empty()));
-}
+  public ActionSummary openSince(ActionSummary past) {
+    return continuing(
+        new ActionSummary(
+            id,
+            false,
+            recommendation,
+            past.agency,
+            past.due,
+            past.status,
+            past.done,
+            Optional.empty(),
+            past.agreed(),
+            Optional.empty()));
+  }
 
-/** Returns whether the values are the same, whenever they applied. */
+  /** Returns whether the values are the same, whenever they applied. */
   boolean hasValuesOf(ActionSummary other) {
     return List.of(recommendation, agency, due, status, done, effect)
         .equals(

@@ -1,19 +1,20 @@
 package org.candour.engine.summary;
 
-import org.candour.engine.assessment.StepStatus;
-import org.candour.domain.pathway.PublicationRules;
-import org.candour.domain.time.EventTime;
 import java.time.LocalDate;
 import java.util.Collections;
-import org.candour.domain.pathway.Step;
-import java.util.List;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import org.candour.domain.form.PathwayQuestion;
-import java.util.stream.Collectors;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepStatus;
+
 /** Finds when a review's report was signed off. */
 public final class ReportSignOff {
   private ReportSignOff() {}
@@ -22,13 +23,16 @@ public final class ReportSignOff {
   public static Optional<LocalDate> day(ReviewType type, List<StepStatus> steps) {
     List<StepStatus> signOffs = ofReport(type, steps);
     return signOffs.stream().allMatch(ReportSignOff::wasGiven)
-        ? signOffs.stream().flatMap(status -> status.met().stream()).map(EventTime::day).max(Comparator.naturalOrder())
+        ? signOffs.stream()
+            .flatMap(status -> status.met().stream())
+            .map(EventTime::day)
+            .max(Comparator.naturalOrder())
         : Optional.empty();
   }
 
   /**
-   * The report is the document that the type publishes. On a branch without it, it is any document that
-   * does not lead to it, as terms of reference do.
+   * The report is the document that the type publishes. On a branch without it, it is any document
+   * that does not lead to it, as terms of reference do.
    */
   private static List<StepStatus> ofReport(ReviewType type, List<StepStatus> steps) {
     Set<String> published =
@@ -45,16 +49,23 @@ public final class ReportSignOff {
             .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
             .filter(status -> documents(status.step()).findAny().isPresent())
             .toList();
-    List<StepStatus> main = asked.stream().filter(status -> ofPublished.contains(status.step().id())).toList();
+    List<StepStatus> main =
+        asked.stream().filter(status -> ofPublished.contains(status.step().id())).toList();
     return main.isEmpty()
-        ? asked.stream().filter(status -> Collections.disjoint(type.from(status.step().id()), ofPublished)).toList()
+        ? asked.stream()
+            .filter(status -> Collections.disjoint(type.from(status.step().id()), ofPublished))
+            .toList()
         : main;
   }
 
   /** An outcome that names no version of the document is a refusal to sign it off. */
   private static boolean wasGiven(StepStatus status) {
     return status.state() == StepStatus.State.MET
-        && documents(status.step()).anyMatch(ask -> ask.onlyFor().isEmpty() || status.outcome().map(ask.onlyFor()::contains).orElse(true));
+        && documents(status.step())
+            .anyMatch(
+                ask ->
+                    ask.onlyFor().isEmpty()
+                        || status.outcome().map(ask.onlyFor()::contains).orElse(true));
   }
 
   private static Stream<PathwayQuestion> documents(Step step) {

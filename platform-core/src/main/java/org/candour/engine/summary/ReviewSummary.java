@@ -223,7 +223,12 @@ public record ReviewSummary(
         typeName,
         concept,
         kind == Kind.MATTER
- ? others.stream().map(ActionSummary::agreed).filter(received::isAfter).min(LocalDate::compareTo).orElse(received) : received,
+            ? others.stream()
+                .map(ActionSummary::agreed)
+                .filter(received::isAfter)
+                .min(LocalDate::compareTo)
+                .orElse(received)
+            : received,
         decision,
         limit,
         signedOff,

@@ -38,7 +38,7 @@ public record BoardOverviewResponse(
   public record ChartResponse(
       String topic, String headline, List<String> columns, List<List<String>> rows, String note) {}
 
-  static BoardOverviewResponse of(BoardOverview overview) {
+  public static BoardOverviewResponse of(BoardOverview overview) {
     return new BoardOverviewResponse(
         overview.year().id(),
         overview.asAt(),

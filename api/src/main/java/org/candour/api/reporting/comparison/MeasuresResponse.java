@@ -21,7 +21,7 @@ public record MeasuresResponse(
     List<Compared> partnerships)
     implements JsonResponse {
 
-  static MeasuresResponse of(Comparison comparison) {
+  public static MeasuresResponse of(Comparison comparison) {
     ReportPeriod period = comparison.years().period();
     return new MeasuresResponse(
         period.first(),

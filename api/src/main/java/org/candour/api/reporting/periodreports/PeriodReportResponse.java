@@ -58,7 +58,7 @@ public record PeriodReportResponse(
   public record SourceResponse(
       String reference, boolean imported, Optional<String> action, LocalDate date) {}
 
-  static PeriodReportResponse of(PeriodReportView report) {
+  public static PeriodReportResponse of(PeriodReportView report) {
     return new PeriodReportResponse(
         report.type().id(),
         report.period().id(),

@@ -14,7 +14,8 @@ import org.candour.engine.summary.ReviewSummary;
 
 /**
  * Counts once each imported action that has become an ordinary one. It counts under its past
- * review, with its present progress. Without one, it counts where it now is. Either way, earlier periods keep it.
+ * review, with its present progress. Without one, it counts where it now is. Either way, earlier
+ * periods keep it.
  */
 final class TrackedActions {
   private record Key(String subject, String action) {}
@@ -42,7 +43,9 @@ final class TrackedActions {
       } else if (review.countsAsReview()) {
         moved.add(key.get());
         key.map(live::get).ifPresent(now -> actions.add(now.continuing(past)));
-      } else { live.computeIfPresent(key.get(), (same, now) -> now.openSince(past)); }
+      } else {
+        live.computeIfPresent(key.get(), (same, now) -> now.openSince(past));
+      }
     }
     return summary.withActions(actions);
   }
@@ -52,6 +55,7 @@ final class TrackedActions {
     return row.withActions(
         row.actions().stream()
             .filter(action -> !moved.contains(new Key(row.subject(), action.id())))
-.map(action -> live.getOrDefault(new Key(row.subject(), action.id()), action)).toList());
+            .map(action -> live.getOrDefault(new Key(row.subject(), action.id()), action))
+            .toList());
   }
 }
