@@ -2,6 +2,7 @@ package org.candour.deploy.simulation;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.api.reporting.comparison.MeasuresResponse;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.figures.Measure;
