@@ -55,6 +55,6 @@ final class HistoryRows {
         .put(
             partnership,
             tx.cases().byId(partnership, caseId).orElseThrow(),
-            new CaseSummary(List.of(), Map.of(), false));
+            new CaseSummary(List.of(), Map.of(), false, Optional.empty()));
   }
 }

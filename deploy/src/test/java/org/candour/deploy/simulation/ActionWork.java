@@ -23,7 +23,11 @@ record ActionWork(Visit visit) {
     if (!step.items().makesPlan()) {
       return;
     }
-    String review = visit.task().review();
+    if (!visit.view().caller().inBusinessUnit()) {
+// Only the business unit records a plan, so the task's owner asks it to.
+new ActionWork(new Visit(visit.world(), visit.plot(), visit.world().cast().manager(), visit.view(), visit.task()).reloaded()).plan(option);
+return; }
+String review = visit.task().review();
     ActionPlan plan = visit.reloaded().view().assessment().plan().ofReview(review);
     if (plan.recommendations().isEmpty() && PlanRequirements.agrees(step, option)) {
       plan =

@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import org.candour.application.reporting.comparison.ReviewCategories;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.reporting.comparison.MeasuresResponse;
@@ -19,7 +20,7 @@ record ComparisonChecks(World world, Reading reading) {
                 page(
                     compare(concept).orElseThrow(),
                     reading.of(
-                        Tally.Scope.of(concept, review -> review.type.concept().equals(concept))));
+                        Tally.Scope.of(concept, review -> ReviewCategories.of(review.type).contains(concept))));
               }
             });
   }

@@ -82,7 +82,7 @@ final class FigureChecks {
     for (int months : List.of(ReportPeriod.YEAR, ReportPeriod.QUARTER)) {
       reports.send(
           reading(world.cast().manager(), periods(months, since).get(1)),
-          readers.withRole(PrimaryRole.SCRUTINEER));
+          readers.scrutineer());
     }
   }
 

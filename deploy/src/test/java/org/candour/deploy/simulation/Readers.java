@@ -1,5 +1,7 @@
 package org.candour.deploy.simulation;
 
+import java.util.function.Predicate;
+import org.candour.application.common.request.Caller;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +31,13 @@ final class Readers {
   List<TenantUser> all() {
     return Stream.concat(
             Stream.of(world.cast().manager(), withConflicts()),
-            Stream.of(PrimaryRole.SCRUTINEER, PrimaryRole.CHAIR, PrimaryRole.MEMBER)
-                .flatMap(role -> withRole(role).stream()))
+            Stream.of(scrutineer(), first(caller -> caller.role() == PrimaryRole.CHAIR), first(caller -> caller.role() == PrimaryRole.MEMBER)).flatMap(Optional::stream))
         .toList();
   }
 
-  Optional<TenantUser> withRole(PrimaryRole role) {
+  Optional<TenantUser> scrutineer() { return first(Caller::scrutinises); }
+
+private Optional<TenantUser> first(Predicate<Caller> wanted) {
     return world.cast().everyone().stream()
         .map(world.cast()::user)
         .filter(
@@ -43,7 +46,7 @@ final class Readers {
                     .services()
                     .queries()
                     .resolveCaller(user)
-                    .filter(caller -> caller.role() == role)
+                    .filter(wanted)
                     .isPresent())
         .findFirst();
   }

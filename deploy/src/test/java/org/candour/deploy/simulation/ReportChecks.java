@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,15 +52,14 @@ final class ReportChecks {
                     .flatMap(template -> template.sections().stream())
                     .anyMatch(
                         section ->
-                            section.shows().stream()
-                                .anyMatch(PeriodReportTemplate.Listing::isStatistic)))
+                            !section.shows().isEmpty() && world.reviewTypes().stream().anyMatch(review -> section.covers(review.id()))))
         .toList();
   }
 
   /** Writes and sends the first report on the period that has just ended. */
   void send(Reading reading, Optional<TenantUser> scrutineer) {
     for (ReviewType type :
-        types(reading.period()).stream().filter(this::countsReferrals).limit(1).toList()) {
+        types(reading.period()).stream().filter(this::listsReviews).limit(1).toList()) {
       TenantUser unit = reading.reader();
       Map<String, Value> answers =
           world.answers().to(type.referral().questions(), "", Facts.none());
@@ -81,9 +81,9 @@ final class ReportChecks {
     }
   }
 
-  private boolean countsReferrals(ReviewType type) {
+  private boolean listsReviews(ReviewType type) {
     return PeriodReportTemplate.of(type).orElseThrow().sections().stream()
-        .anyMatch(section -> section.shows().contains(PeriodReportTemplate.Listing.REFERRALS));
+        .anyMatch(section -> section.shows().contains(PeriodReportTemplate.Listing.CONCLUDED_REVIEWS));
   }
 
   private void write(ReportKey key, PeriodReportView.Section section, TenantUser author) {
@@ -134,10 +134,8 @@ final class ReportChecks {
   }
 
   private static List<List<String>> numbers(PeriodReportView view) {
-    return view.sections().stream()
-        .flatMap(section -> section.tables().stream())
-        .filter(table -> ROWS.containsKey(table.title()) || BREAKDOWNS.containsKey(table.title()))
-        .flatMap(table -> table.rows().stream())
+    return Stream.concat(view.brief().stream(), view.sections().stream().flatMap(section -> section.tables().stream())
+        .filter(table -> ROWS.containsKey(table.title()) || BREAKDOWNS.containsKey(table.title()))).flatMap(table -> table.rows().stream())
         .toList();
   }
 
@@ -150,21 +148,16 @@ final class ReportChecks {
     }
     List<PeriodReportTemplate.Section> counting =
         view.template().sections().stream().filter(section -> !section.shows().isEmpty()).toList();
-    List<PeriodReportTemplate.Section> timed =
-        counting.stream()
-            .filter(section -> section.shows().contains(PeriodReportTemplate.Listing.TIMELINESS))
-            .toList();
+    
     view.brief()
         .ifPresent(
             brief -> {
-              Reading inBrief = reading.in("Report in brief").of(scope(view, counting));
+              Reading inBrief = reading.of(scope(view, counting));
               inBrief.expectPhrases(brief.headline());
               brief.rows().stream()
                   .map(cells -> String.join(" ", cells))
                   .forEach(
-                      line ->
-                          (line.contains("time limit") ? inBrief.of(scope(view, timed)) : inBrief)
-                              .expectPhrases(line));
+                      inBrief::expectPhrases);
             });
   }
 

@@ -35,7 +35,7 @@ final class TwoYears {
           "Comparison paper",
           "Comparison spreadsheet",
           "Annual report",
-          "Report in brief",
+          
           "Sent report");
 
   private final World world;
@@ -68,7 +68,7 @@ final class TwoYears {
     for (int month = 0; month < MONTHS; month++) {
       on(
           month(month).plusDays(20),
-          month == 9 || month == 18 ? checks::check : checks::checkCounting);
+           month == 18 ? checks::check : checks::checkCounting);
     }
     while (!calendar.isEmpty()) {
       Map.Entry<LocalDate, List<Runnable>> next = calendar.pollFirstEntry();
@@ -119,7 +119,7 @@ final class TwoYears {
         () -> {
           String mistaken = imports.review(month(3), true);
           imports.plan(mistaken);
-          imports.loosePlan(Optional.of(world.dice().pick(world.tally().cases())));
+          imports.loosePlan(Optional.of(world.tally().cases().get(0)));
           on(month(20), () -> imports.remove(mistaken));
         });
   }

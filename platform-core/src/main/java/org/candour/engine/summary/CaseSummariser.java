@@ -55,7 +55,8 @@ public final class CaseSummariser {
         reviews.stream().map(review -> summary(caseId, review, actions)).toList(),
         AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
             .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
-        reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding));
+        reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding),
+reviews.stream().flatMap(review -> review.due().stream()).filter(due -> due.met().isEmpty()).flatMap(due -> due.dueBefore().stream()).filter(assessment.about()::isBefore).min(Comparator.naturalOrder()));
   }
 
   private ReviewSummary summary(

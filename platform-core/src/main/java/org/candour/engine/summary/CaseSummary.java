@@ -1,5 +1,7 @@
 package org.candour.engine.summary;
 
+import java.util.Optional;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,11 +11,14 @@ import java.util.Set;
  *
  * @param declared the ids of the declarations made, by person id
  * @param blind whether a blind step is outstanding, so that some full readers see less
+ * @param expires when its next deadline passes, which can change a review without an entry
  */
 public record CaseSummary(
-    List<ReviewSummary> reviews, Map<String, Set<String>> declared, boolean blind) {
+    List<ReviewSummary> reviews, Map<String, Set<String>> declared, boolean blind, Optional<Instant> expires) {
   public CaseSummary {
     reviews = List.copyOf(reviews);
     declared = Map.copyOf(declared);
   }
+
+public boolean hasExpired(Instant now) { return expires.filter(end -> !now.isBefore(end)).isPresent(); }
 }

@@ -15,7 +15,7 @@ import org.candour.domain.pathway.ReviewType;
  * review that it decides on. One partnership decides on an adult review within that review, and
  * another in a rapid review.
  */
-final class ReviewCategories {
+public final class ReviewCategories {
 
   /** What the name of a statutory outcome contains, for each category that it can add. */
   private static final Map<String, String> KEYWORDS =
@@ -23,7 +23,7 @@ final class ReviewCategories {
 
   private ReviewCategories() {}
 
-  static Set<String> of(ReviewType type) {
+  public static Set<String> of(ReviewType type) {
     Set<String> categories = new HashSet<>(Set.of(type.concept()));
     for (DecisionOption outcome : PastReviewSummariser.outcomes(type)) {
       if (outcome.concepts().contains("statutory-review")) {

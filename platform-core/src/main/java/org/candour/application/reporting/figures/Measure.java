@@ -14,7 +14,7 @@ public enum Measure {
   CLOSED("Closed", "A referral counts as closed on the day that all work on it ended."),
   OPEN("Open", "Referrals that had been received and not closed by the end of the period."),
   DECISIONS(
-      "Decisions", "Decisions on whether to hold a review count on the day that they were made."),
+      "Decisions", "A referral counts once, on the day of the latest decision on what follows it."),
   ON_TIME(
       "On time",
       "Referrals that met their first time limit, out of those that met or missed it in the period."),

@@ -1,5 +1,8 @@
 package org.candour.application.reporting.summary;
 
+import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.engine.summary.CaseSummary;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 
@@ -116,4 +119,18 @@ class ReviewSummaryQueryTest {
     assertThat(read(panel, "nurse").reviews()).isEmpty();
     assertThat(read(panel, "nurse").includingConflicts()).hasSize(1);
   }
+
+@Test
+void are_rebuilt_once_a_deadline_has_passed(TestStore db) {
+ PanelFixture panel = PanelFixture.appointed(db);
+ caseWithAction(panel);
+ Instant deadline = storedAfterReading(panel).expires().orElseThrow();
+
+ assertThat(storedAfterReading(new PanelFixture(db, deadline)).hasExpired(deadline)).isFalse();
+}
+
+private static CaseSummary storedAfterReading(PanelFixture panel) {
+ String subject = read(panel, "manager").reviews().get(0).subject();
+ return panel.casework().history().queries().read(panel.user("manager"), request -> request.tx().repository(SummaryRepository.class).current(request.partnership())).orElseThrow().get(subject);
+}
 }
