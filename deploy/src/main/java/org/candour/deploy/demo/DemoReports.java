@@ -52,7 +52,8 @@ public class DemoReports {
   /** Throws if anything is refused. */
   void seed(PartnershipId partnership) {
     JsonNode data = DemoDataFiles.read("reports");
-    JsonNode scripts = data.path("records").path(partnership.value()); List<String> refused = scripts.isEmpty() ? List.of() : seeder.runScripts(partnership, scripts);
+    JsonNode scripts = data.path("records").path(partnership.value());
+    List<String> refused = scripts.isEmpty() ? List.of() : seeder.runScripts(partnership, scripts);
     if (!refused.isEmpty()) {
       throw new IllegalStateException(String.join(" ", refused));
     }

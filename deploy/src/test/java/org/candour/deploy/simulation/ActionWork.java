@@ -24,10 +24,19 @@ record ActionWork(Visit visit) {
       return;
     }
     if (!visit.view().caller().inBusinessUnit()) {
-// Only the business unit records a plan, so the task's owner asks it to.
-new ActionWork(new Visit(visit.world(), visit.plot(), visit.world().cast().manager(), visit.view(), visit.task()).reloaded()).plan(option);
-return; }
-String review = visit.task().review();
+      // Only the business unit records a plan, so the task's owner asks it to.
+      new ActionWork(
+              new Visit(
+                      visit.world(),
+                      visit.plot(),
+                      visit.world().cast().manager(),
+                      visit.view(),
+                      visit.task())
+                  .reloaded())
+          .plan(option);
+      return;
+    }
+    String review = visit.task().review();
     ActionPlan plan = visit.reloaded().view().assessment().plan().ofReview(review);
     if (plan.recommendations().isEmpty() && PlanRequirements.agrees(step, option)) {
       plan =

@@ -23,10 +23,10 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.validation.KnownEntry;
@@ -68,12 +68,7 @@ final class CaseDiary {
 
   /** Simulated meetings wait for a quorum, so none is inquorate. */
   private Map<Measure, List<LocalDate>> concerns(CaseState state, ReviewStatus review) {
-    boolean sentBack =
-        review.steps().stream()
-            .anyMatch(
-                status ->
-                    status.state() == StepStatus.State.RETURNED
-                        || InvitedReconsideration.isChallenge(status));
+    boolean challenged = !Challenges.in(state.file(), state.assessment()).open().isEmpty() || review.steps().stream().anyMatch(status -> status.state() == StepStatus.State.RETURNED);
     return Map.of(
         Measure.DEADLINE_MISSED,
             passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
@@ -88,7 +83,7 @@ final class CaseDiary {
                     !(act.event() instanceof ReviewEvent.CaseSetAside)
                         && act.entry().verdict().marks().stream()
                             .anyMatch(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)),
-        Measure.UNANSWERED, sentBack ? List.of(tallied.received) : List.of());
+        Measure.UNANSWERED, challenged ? List.of(tallied.received) : List.of());
   }
 
   private List<LocalDate> days(CaseState state, Predicate<KnownEntry> wanted) {

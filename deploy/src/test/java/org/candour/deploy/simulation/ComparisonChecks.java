@@ -1,11 +1,11 @@
 package org.candour.deploy.simulation;
 
-import org.candour.application.reporting.comparison.ReviewCategories;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.reporting.comparison.MeasuresResponse;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
+import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.application.reporting.figures.Measure;
 
 /** Reads Compare and its downloads, if the reader may. */
@@ -20,7 +20,9 @@ record ComparisonChecks(World world, Reading reading) {
                 page(
                     compare(concept).orElseThrow(),
                     reading.of(
-                        Tally.Scope.of(concept, review -> ReviewCategories.of(review.type).contains(concept))));
+                        Tally.Scope.of(
+                            concept,
+                            review -> ReviewCategories.of(review.type).contains(concept))));
               }
             });
   }

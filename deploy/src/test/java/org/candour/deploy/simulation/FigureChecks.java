@@ -5,7 +5,6 @@ import java.time.Month;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -81,8 +80,7 @@ final class FigureChecks {
   void sendReports() {
     for (int months : List.of(ReportPeriod.YEAR, ReportPeriod.QUARTER)) {
       reports.send(
-          reading(world.cast().manager(), periods(months, since).get(1)),
-          readers.scrutineer());
+          reading(world.cast().manager(), periods(months, since).get(1)), readers.scrutineer());
     }
   }
 

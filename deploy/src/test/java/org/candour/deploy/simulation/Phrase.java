@@ -21,7 +21,8 @@ record Phrase(Pattern pattern, List<Measure> measures) {
           of("# time limits? missed", Measure.LATE),
           of("missed its own limit in #", Measure.LATE),
           of("# (full )?reviews? (\\w+ )?(under way|past)", Measure.REVIEWS_UNDER_WAY),
-          of("We published # review", Measure.REVIEWS_PUBLISHED), of("We concluded # review", Measure.REVIEWS_CONCLUDED),
+          of("We published # review", Measure.REVIEWS_PUBLISHED),
+          of("We concluded # review", Measure.REVIEWS_CONCLUDED),
           of("We completed (?:all )?#", Measure.ACTIONS_COMPLETED),
           of("# of \\d+ (actions? )?\\w+ completed", Measure.ACTIONS_COMPLETED),
           of(

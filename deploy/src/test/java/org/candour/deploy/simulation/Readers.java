@@ -1,13 +1,13 @@
 package org.candour.deploy.simulation;
 
-import java.util.function.Predicate;
-import org.candour.application.common.request.Caller;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.tenancy.PersonId;
 
@@ -31,23 +31,22 @@ final class Readers {
   List<TenantUser> all() {
     return Stream.concat(
             Stream.of(world.cast().manager(), withConflicts()),
-            Stream.of(scrutineer(), first(caller -> caller.role() == PrimaryRole.CHAIR), first(caller -> caller.role() == PrimaryRole.MEMBER)).flatMap(Optional::stream))
+            Stream.of(
+                    scrutineer(),
+                    first(caller -> caller.role() == PrimaryRole.CHAIR),
+                    first(caller -> caller.role() == PrimaryRole.MEMBER))
+                .flatMap(Optional::stream))
         .toList();
   }
 
-  Optional<TenantUser> scrutineer() { return first(Caller::scrutinises); }
+  Optional<TenantUser> scrutineer() {
+    return first(Caller::scrutinises);
+  }
 
-private Optional<TenantUser> first(Predicate<Caller> wanted) {
+  private Optional<TenantUser> first(Predicate<Caller> wanted) {
     return world.cast().everyone().stream()
         .map(world.cast()::user)
-        .filter(
-            user ->
-                world
-                    .services()
-                    .queries()
-                    .resolveCaller(user)
-                    .filter(wanted)
-                    .isPresent())
+        .filter(user -> world.services().queries().resolveCaller(user).filter(wanted).isPresent())
         .findFirst();
   }
 

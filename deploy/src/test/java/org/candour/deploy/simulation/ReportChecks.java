@@ -1,10 +1,10 @@
 package org.candour.deploy.simulation;
 
-import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.api.reporting.periodreports.PeriodReportResponse;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.TenantUser;
@@ -52,7 +52,9 @@ final class ReportChecks {
                     .flatMap(template -> template.sections().stream())
                     .anyMatch(
                         section ->
-                            !section.shows().isEmpty() && world.reviewTypes().stream().anyMatch(review -> section.covers(review.id()))))
+                            !section.shows().isEmpty()
+                                && world.reviewTypes().stream()
+                                    .anyMatch(review -> section.covers(review.id()))))
         .toList();
   }
 
@@ -83,7 +85,8 @@ final class ReportChecks {
 
   private boolean listsReviews(ReviewType type) {
     return PeriodReportTemplate.of(type).orElseThrow().sections().stream()
-        .anyMatch(section -> section.shows().contains(PeriodReportTemplate.Listing.CONCLUDED_REVIEWS));
+        .anyMatch(
+            section -> section.shows().contains(PeriodReportTemplate.Listing.CONCLUDED_REVIEWS));
   }
 
   private void write(ReportKey key, PeriodReportView.Section section, TenantUser author) {
@@ -134,8 +137,14 @@ final class ReportChecks {
   }
 
   private static List<List<String>> numbers(PeriodReportView view) {
-    return Stream.concat(view.brief().stream(), view.sections().stream().flatMap(section -> section.tables().stream())
-        .filter(table -> ROWS.containsKey(table.title()) || BREAKDOWNS.containsKey(table.title()))).flatMap(table -> table.rows().stream())
+    return Stream.concat(
+            view.brief().stream(),
+            view.sections().stream()
+                .flatMap(section -> section.tables().stream())
+                .filter(
+                    table ->
+                        ROWS.containsKey(table.title()) || BREAKDOWNS.containsKey(table.title())))
+        .flatMap(table -> table.rows().stream())
         .toList();
   }
 
@@ -148,7 +157,7 @@ final class ReportChecks {
     }
     List<PeriodReportTemplate.Section> counting =
         view.template().sections().stream().filter(section -> !section.shows().isEmpty()).toList();
-    
+
     view.brief()
         .ifPresent(
             brief -> {
@@ -156,8 +165,7 @@ final class ReportChecks {
               inBrief.expectPhrases(brief.headline());
               brief.rows().stream()
                   .map(cells -> String.join(" ", cells))
-                  .forEach(
-                      inBrief::expectPhrases);
+                  .forEach(inBrief::expectPhrases);
             });
   }
 

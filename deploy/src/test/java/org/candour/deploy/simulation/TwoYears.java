@@ -35,7 +35,6 @@ final class TwoYears {
           "Comparison paper",
           "Comparison spreadsheet",
           "Annual report",
-          
           "Sent report");
 
   private final World world;
@@ -66,9 +65,7 @@ final class TwoYears {
     on(month(8), this::eraseEnded);
     on(month(22), this::eraseEnded);
     for (int month = 0; month < MONTHS; month++) {
-      on(
-          month(month).plusDays(20),
-           month == 18 ? checks::check : checks::checkCounting);
+      on(month(month).plusDays(20), month == 18 ? checks::check : checks::checkCounting);
     }
     while (!calendar.isEmpty()) {
       Map.Entry<LocalDate, List<Runnable>> next = calendar.pollFirstEntry();

@@ -56,7 +56,12 @@ public final class CaseSummariser {
         AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
             .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
         reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding),
-reviews.stream().flatMap(review -> review.due().stream()).filter(due -> due.met().isEmpty()).flatMap(due -> due.dueBefore().stream()).filter(assessment.about()::isBefore).min(Comparator.naturalOrder()));
+        reviews.stream()
+            .flatMap(review -> review.due().stream())
+            .filter(due -> due.met().isEmpty())
+            .flatMap(due -> due.dueBefore().stream())
+            .filter(assessment.about()::isBefore)
+            .min(Comparator.naturalOrder()));
   }
 
   private ReviewSummary summary(

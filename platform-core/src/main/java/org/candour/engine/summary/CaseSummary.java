@@ -1,9 +1,9 @@
 package org.candour.engine.summary;
 
-import java.util.Optional;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,11 +14,16 @@ import java.util.Set;
  * @param expires when its next deadline passes, which can change a review without an entry
  */
 public record CaseSummary(
-    List<ReviewSummary> reviews, Map<String, Set<String>> declared, boolean blind, Optional<Instant> expires) {
+    List<ReviewSummary> reviews,
+    Map<String, Set<String>> declared,
+    boolean blind,
+    Optional<Instant> expires) {
   public CaseSummary {
     reviews = List.copyOf(reviews);
     declared = Map.copyOf(declared);
   }
 
-public boolean hasExpired(Instant now) { return expires.filter(end -> !now.isBefore(end)).isPresent(); }
+  public boolean hasExpired(Instant now) {
+    return expires.filter(end -> !now.isBefore(end)).isPresent();
+  }
 }

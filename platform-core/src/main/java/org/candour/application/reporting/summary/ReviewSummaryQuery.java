@@ -91,9 +91,15 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   private Map<String, CaseSummary> cases() {
     Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
-    List<String> expired = cases.entrySet().stream().filter(each -> each.getValue().hasExpired(request.now())).map(Map.Entry::getKey).toList();
-if (!expired.isEmpty()) { cases.putAll(projector().rebuild(request.tx().cases().byIds(request.partnership(), expired))); }
-cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
+    List<String> expired =
+        cases.entrySet().stream()
+            .filter(each -> each.getValue().hasExpired(request.now()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!expired.isEmpty()) {
+      cases.putAll(projector().rebuild(request.tx().cases().byIds(request.partnership(), expired)));
+    }
+    cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
     return cases;
   }
 

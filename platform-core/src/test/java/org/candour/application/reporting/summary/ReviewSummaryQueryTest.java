@@ -1,12 +1,10 @@
 package org.candour.application.reporting.summary;
 
-import org.candour.application.common.store.summary.SummaryRepository;
-import org.candour.engine.summary.CaseSummary;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +18,12 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -120,17 +120,26 @@ class ReviewSummaryQueryTest {
     assertThat(read(panel, "nurse").includingConflicts()).hasSize(1);
   }
 
-@Test
-void are_rebuilt_once_a_deadline_has_passed(TestStore db) {
- PanelFixture panel = PanelFixture.appointed(db);
- caseWithAction(panel);
- Instant deadline = storedAfterReading(panel).expires().orElseThrow();
+  @Test
+  void are_rebuilt_once_a_deadline_has_passed(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    caseWithAction(panel);
+    Instant deadline = storedAfterReading(panel).expires().orElseThrow();
 
- assertThat(storedAfterReading(new PanelFixture(db, deadline)).hasExpired(deadline)).isFalse();
-}
+    assertThat(storedAfterReading(new PanelFixture(db, deadline)).hasExpired(deadline)).isFalse();
+  }
 
-private static CaseSummary storedAfterReading(PanelFixture panel) {
- String subject = read(panel, "manager").reviews().get(0).subject();
- return panel.casework().history().queries().read(panel.user("manager"), request -> request.tx().repository(SummaryRepository.class).current(request.partnership())).orElseThrow().get(subject);
-}
+  private static CaseSummary storedAfterReading(PanelFixture panel) {
+    String subject = read(panel, "manager").reviews().get(0).subject();
+    return panel
+        .casework()
+        .history()
+        .queries()
+        .read(
+            panel.user("manager"),
+            request ->
+                request.tx().repository(SummaryRepository.class).current(request.partnership()))
+        .orElseThrow()
+        .get(subject);
+  }
 }
