@@ -14,6 +14,8 @@ class AssurancePagesIT extends AbstractPageSweep {
     BrowserUser user = signedIn("dudley", "Angela Dunn");
     String audit = matter(user, "multi-agency-audit", "Neglect of teenagers") + "/audit";
     check(audit);
+    check(audit + "/report");
+    check(audit + "/report?preview=true");
 
     user.signInAs("Farah Aziz");
     check(audit + "/forms/icb/subject-2");

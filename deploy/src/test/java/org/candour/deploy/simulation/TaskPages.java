@@ -1,11 +1,20 @@
 package org.candour.deploy.simulation;
 
+import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.tasks.Task;
+
 /** Does a task on the page that it leads to. It follows the web module's {@code TaskLinks}. */
 final class TaskPages {
   private TaskPages() {}
 
   /** Returns what the person did. */
   static String perform(Visit visit) {
+    // A page shows any challenge that its work has to wait for.
+    if (visit.task().kind() != Task.Kind.ANSWER_CHALLENGE
+        && visit.view().challenges().stream().anyMatch(VisibleChallenge::canAnswer)) {
+      new ChallengeWork(visit).answer();
+      return perform(visit.reloaded());
+    }
     return switch (visit.task().kind()) {
       case DO, CHECK_DELIVERY, APPROVE -> new StepWork(visit).perform();
       case CONFIRM_DETAILS -> new StepWork(visit).confirmDetails();
@@ -21,6 +30,7 @@ final class TaskPages {
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();
       case ANSWER_CHALLENGE -> new ChallengeWork(visit).answer();
       case RELEASE -> new PublicationWork(visit).advance();
+      case ANSWER_REQUEST -> throw new AssertionError("No written requests are sent.");
       case COMMENT -> new DocumentWork(visit).comment();
       case ANSWER_COMMENTS -> new DocumentWork(visit).answerComments();
       case WRITE_SECTION ->

@@ -88,7 +88,7 @@ final class WaitingItems {
   }
 
   /** A decision, and the code of whoever makes it. */
-  record Decision(String owner, ReviewSummary review, BoardOverview.Item unnamed) {
+  record Decision(ReviewSummary review, String owner, BoardOverview.Item unnamed) {
     /** Returns it as an item. A matter is named by its title, and a case only by its reference. */
     BoardOverview.Item item(Quotations quotations) {
       String name =
@@ -124,7 +124,7 @@ final class WaitingItems {
   /** Returns the decisions that can be made now, most urgent first. */
   List<Decision> decisions() {
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
-        summaries.counted().stream()
+        summaries.includingConflicts().stream()
             .filter(row -> !row.imported() && row.isRunning() && summaries.canOpen(row))
             .collect(
                 Collectors.toMap(
@@ -158,7 +158,7 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
         .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
-        .map(step -> new Decision(step.owner().code(), review, item(review, task, step)));
+        .map(step -> new Decision(review, step.owner().code(), item(review, task, step)));
   }
 
   private static BoardOverview.Item item(ReviewSummary review, Task task, Step step) {
@@ -211,7 +211,7 @@ final class WaitingItems {
 
   /** Returns whether the reader may open an action, live or imported, that is still open. */
   boolean hasOpenActions(boolean imported) {
-    return summaries.counted().stream()
+    return summaries.includingConflicts().stream()
         .filter(summaries::canOpen)
         .flatMap(row -> row.actions().stream())
         .anyMatch(action -> action.isOpen() && action.imported() == imported);

@@ -37,6 +37,10 @@ public record AuditUrls(String base) {
     return base + "/answers?question=" + Urls.encode(question);
   }
 
+  public String report() {
+    return base + "/report";
+  }
+
   public String concerns() {
     return base + "/concerns";
   }

@@ -13,6 +13,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -24,6 +25,7 @@ import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.work.reminders.NoticeService;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -61,6 +63,7 @@ public class StepController extends AbstractController {
   /** The action that emails a notice, from the page on which the duty is otherwise recorded. */
   private static final String NOTICE = "notice";
 
+  @Inject AuditService auditService;
   @Inject ReportService reportService;
   @Inject CaseService caseService;
   @Inject NoticeService noticeService;
@@ -173,6 +176,13 @@ public class StepController extends AbstractController {
     ReviewType type = status.get().type();
     if (type.audit().filter(audit -> audit.returns().equals(step)).isPresent()) {
       return Optional.of("/audit");
+    }
+    if (AuditReportTemplate.of(type).filter(report -> report.step().id().equals(step)).isPresent()
+        && auditService
+            .view(user(), reference)
+            .filter(audit -> audit.hasReport() && !audit.hasUploadedReport())
+            .isPresent()) {
+      return Optional.of("/audit/report");
     }
     if (type.step(step)
         .filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN))
