@@ -68,7 +68,10 @@ final class CaseDiary {
 
   /** Simulated meetings wait for a quorum, so none is inquorate. */
   private Map<Measure, List<LocalDate>> concerns(CaseState state, ReviewStatus review) {
-    boolean challenged = !Challenges.in(state.file(), state.assessment()).open().isEmpty() || review.steps().stream().anyMatch(status -> status.state() == StepStatus.State.RETURNED);
+    boolean challenged =
+        !Challenges.in(state.file(), state.assessment()).open().isEmpty()
+            || review.steps().stream()
+                .anyMatch(status -> status.state() == StepStatus.State.RETURNED);
     return Map.of(
         Measure.DEADLINE_MISSED,
             passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
