@@ -200,6 +200,7 @@ public record ReviewSummary(
         route);
   }
 
+  /** A log that takes over older actions dates from the first of them, so that they still count. */
   public ReviewSummary withActions(List<ActionSummary> others) {
     return new ReviewSummary(
         subject,
@@ -209,7 +210,13 @@ public record ReviewSummary(
         type,
         typeName,
         concept,
-        received,
+        kind == Kind.MATTER
+            ? others.stream()
+                .map(ActionSummary::agreed)
+                .filter(received::isAfter)
+                .min(LocalDate::compareTo)
+                .orElse(received)
+            : received,
         decision,
         limit,
         signedOff,
