@@ -137,7 +137,7 @@ class ComparisonTest {
         .map(Chart::headline)
         .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
         .anyMatch(headline -> headline.endsWith("missed its own limit in 7 of 16 referrals"))
-        .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 in all"));
+        .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 overdue in all"));
   }
 
   @Test

@@ -1,5 +1,9 @@
 package org.candour.web.meetings.bodies;
 
+import org.candour.application.common.store.DueRow;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.engine.meetings.RecurringObligation;
+import java.time.LocalDate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +85,7 @@ public record DutyPanel(
             caller),
         view.mine().contains(duty.id()) ? here : "",
         work(duty, view, caller),
-        scrutinyUrl(duty, caller)
-            .or(
+        scrutinyUrl(duty, caller).or(() -> reportUrl(duty, view, caller)).or(
                 () ->
                     duty.opens()
                         .map(
@@ -92,7 +95,16 @@ public record DutyPanel(
             .orElse(""));
   }
 
-  /** Returns the scrutiny page on which a duty is met, if it is an audit or a diary entry. */
+  /** Returns the report that is now a task, or else the list of reports, if a report meets the duty. */
+private static Optional<String> reportUrl(RecurringDuty duty, BodyView view, Caller caller) {
+String list = Urls.of("p", caller.user().partnership().value(), "reports");
+Optional<LocalDate> due = view.obligations(duty.id()).stream().map(RecurringObligation::expected).filter(ExpectedOccurrence::open).map(ExpectedOccurrence::by)
+.filter(day -> !day.isAfter(view.day().plusDays(DueRow.NOTICE.toDays()))).findFirst();
+return view.framework().reportFor(duty).map(report -> due.map(day -> report.periodContaining(day.plusDays(1)).previous())
+.map(period -> list + Urls.of(duty.opens().orElseThrow(), period.id())).orElse(list));
+}
+
+/** Returns the scrutiny page on which a duty is met, if it is an audit or a diary entry. */
   private static Optional<String> scrutinyUrl(RecurringDuty duty, Caller caller) {
     return duty.opens()
         .flatMap(caller.framework()::pathway)
