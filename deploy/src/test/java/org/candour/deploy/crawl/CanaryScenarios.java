@@ -168,6 +168,43 @@ final class CanaryScenarios {
     return mk;
   }
 
+  /** The demo's learning review passes a recommendation to a group that cannot open the case. */
+  CanaryCase handover() {
+    CanaryCase stockport = new CanaryCase(users, "stockport");
+    String group = "implementation-sub-group";
+    String seat =
+        "'kind': 'seat', 'agency': 'voluntary-sector', 'body': '" + group + "', 'seat': 'members'";
+    stockport.cast(UNIT, "fiona-grant");
+    stockport.castAs(Role.MATTER_READER, seat);
+    stockport.castAs(CONFLICTED, seat);
+    stockport.castFor(OUTSIDER, "voluntary-sector");
+    JsonNode found = stockport.post(UNIT, stockport.api() + "/find", "{'text': 'Jordan Fairley'}");
+    stockport.remember("reference", found.findValue("reference").asText());
+    stockport.remember("review", "review-1");
+    stockport.remember("body", group);
+    String meetings = stockport.api() + "/bodies/" + group + "/meetings";
+    stockport.remember(
+        "meeting",
+        stockport
+            .post(UNIT, meetings, "{'startsAt': '%s', 'mode': 'in-room'}", day(7))
+            .path("meeting")
+            .asText());
+    stockport.onAccess(
+        UNIT, "{'do': 'declare-conflict', 'person': '@CONFLICTED', 'reason': '$CONFLICT_REASON'}");
+
+    String recommend =
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '$%s', 'actions': []}";
+    CanarySteps steps = new CanarySteps(stockport);
+    stockport.onCase(UNIT, recommend, Canary.PASSED_ON);
+    steps.complete("discussion");
+    steps.complete("findings", "'answer': 'case-summary'");
+    steps.complete("findings-reported");
+    // made afterwards, so it stays in the case
+    stockport.onCase(UNIT, recommend, Canary.RECOMMENDATION);
+    steps.buildPack(stockport.meetingUrl() + "/packs");
+    return stockport;
+  }
+
   CanaryCase auditOfCaseFiles() {
     return CanaryAudits.ofCaseFiles(users);
   }

@@ -77,6 +77,7 @@ class ConfidentialityIT {
       play("kentBeforeThePanel", () -> crawl(scenarios.kentBeforeThePanel()));
       play("fromTemplate", () -> crawl(scenarios.fromTemplate()));
       play("withReviewers", () -> crawl(scenarios.withReviewers()));
+      play("handover", () -> crawl(scenarios.handover()));
       play("schools", () -> crawl(scenarios.schools()));
       play("sandbox", () -> crawl(scenarios.sandbox()));
     }

@@ -37,7 +37,7 @@ enum Role {
   ACTION_OWNER,
   /** Leads contact with the family, and has no other part in the case. */
   FAMILY_CONTACT,
-  /** A member of the group that owns a matter which lists the case. */
+  /** A member of a group that owns a matter which lists the case, or is passed its learning. */
   MATTER_READER,
   /** Owns an administrative step, such as notifying the national Panel. */
   STEP_OWNER,

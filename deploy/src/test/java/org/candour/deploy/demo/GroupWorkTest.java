@@ -28,6 +28,8 @@ import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
+import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.meetings.BodyView;
@@ -44,6 +46,7 @@ import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -157,6 +160,23 @@ class GroupWorkTest {
     assertThat(item(MK, "mktsp", reference).content())
         .extracting(ItemContent::heading)
         .contains("Costs");
+    a_scrutineer_loses_the_item_while_they_audit_its_case_blind(reference);
+  }
+
+  private void a_scrutineer_loses_the_item_while_they_audit_its_case_blind(String reference) {
+    assertThat(item(SCRUTINEER, "mktsp", reference).content()).isNotEmpty();
+    String audit =
+        done(casework
+                .scrutinyAudits()
+                .begin(SCRUTINEER, new BeginScrutinyAudit("thematic-scrutiny"), NOW))
+            .reference();
+    SamplingFrame recent = new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.empty());
+    done(
+        casework
+            .scrutinyAudits()
+            .execute(SCRUTINEER, audit, new TakeScrutinySample(recent, 50, "1", true), NOW));
+    assertThat(casework.business().upcoming(SCRUTINEER, "mktsp").orElseThrow().items())
+        .noneMatch(line -> line.reference().equals(Optional.of(reference)));
   }
 
   @Test

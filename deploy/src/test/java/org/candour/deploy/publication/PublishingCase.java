@@ -44,6 +44,9 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.application.meetings.packs.PackPdfGenerator;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackWorkTrigger;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.reviews.publication.PublicPageService;
@@ -81,6 +84,8 @@ public final class PublishingCase {
   public final PublicationService publications;
   public final PublicPageService publicPage;
 
+  final PackService packs;
+  final PackPdfGenerator packPdfs;
   private final Store store;
   private final AttachmentService attachments;
   private final FileMaintenanceService maintenance;
@@ -97,15 +102,15 @@ public final class PublishingCase {
 
   /** Opens a matter with the same steps in place of the case. */
   public static PublishingCase matter(InstallationFixture installation) {
-    return new PublishingCase(
-        installation,
-        "",
-        policy ->
-            policy
-                .replace(
-                    "    referral:",
-                    "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:")
-                .replace("      facts: [child-name, born]\n", ""));
+    return new PublishingCase(installation, "", PublishingCase::asMatter);
+  }
+
+  static String asMatter(String policy) {
+    return policy
+        .replace(
+            "    referral:",
+            "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:")
+        .replace("      facts: [child-name, born]\n", "");
   }
 
   /** Opens a case whose report goes to a board once it is signed off. */
@@ -176,7 +181,7 @@ public final class PublishingCase {
     return review;
   }
 
-  private PublishingCase(
+  PublishingCase(
       InstallationFixture installation, String suffix, UnaryOperator<String> policyChange) {
     partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);
     store = installation.store();
@@ -188,6 +193,8 @@ public final class PublishingCase {
     attachments = new AttachmentService(store, cache, clock, storage);
     publications = new PublicationService(store, cache, clock, storage);
     publicPage = new PublicPageService(store, cache, clock, storage);
+    packs = new PackService(store, cache, clock, storage, new PackWorkTrigger());
+    packPdfs = new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger());
     maintenance = new FileMaintenanceService(store, storage, clock);
     ByteString text = ByteString.utf8(policyChange.apply(policy().utf8()));
     boolean matter = text.utf8().contains("matter: yes");
@@ -223,7 +230,13 @@ public final class PublishingCase {
                     .open(
                         user("mo"),
                         "appraisal",
-                        Map.of("title", new Value.Text("The year")),
+                        text.utf8().contains("period report:")
+                            ? Map.of(
+                                "title",
+                                new Value.Text("The year"),
+                                "period-date",
+                                new Value.Moment(new OnDate(from)))
+                            : Map.of("title", new Value.Text("The year")),
                         CommandOptions.now())
                 : casework
                     .cases()
@@ -250,7 +263,7 @@ public final class PublishingCase {
     }
   }
 
-  private void appoint(String id, Holding holding, LocalDate from) {
+  void appoint(String id, Holding holding, LocalDate from) {
     PersonId person = new PersonId(id);
     for (PeopleCommand command :
         List.of(

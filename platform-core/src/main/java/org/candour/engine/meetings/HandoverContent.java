@@ -17,6 +17,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.learning.LearningJournal;
@@ -60,7 +62,20 @@ public record HandoverContent(Handover handover, List<JournalEntry> journal, Fra
       sections.addAll(List.of(outcome(), findings(), recommendations(plan), actions(plan)));
     }
     sections.addAll(answers());
-    return sections.stream().filter(section -> !section.lines().isEmpty()).toList();
+    RestrictedWords restricted = RestrictedContent.in(journal).words();
+    return sections.stream()
+        .filter(section -> !section.lines().isEmpty())
+        .map(section -> without(restricted, section))
+        .toList();
+  }
+
+  /** An agency may restrict an answer after it has been quoted. */
+  private static Section without(RestrictedWords restricted, Section section) {
+    return new Section(
+        section.heading(),
+        section.lines().stream()
+            .map(line -> new Line(restricted.withholdFrom(line.quoted()), line.detail()))
+            .toList());
   }
 
   /** Says what {@link #sections} will hold, for the user who is about to complete a step. */

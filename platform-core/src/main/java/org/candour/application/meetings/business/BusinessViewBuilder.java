@@ -76,6 +76,18 @@ public record BusinessViewBuilder(RequestContext request) {
         tag);
   }
 
+  /** Enters the caller in the access log of each case that passed something to this meeting. */
+  public void logHandovers(String body, String meeting) {
+    if (reads(body)) {
+      BusinessAgenda agenda =
+          new BusinessAgenda(
+              body,
+              request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
+              request.data().history());
+      ItemContentReader.logAccess(request, agenda.at(meeting).stream().filter(this::isVisible));
+    }
+  }
+
   boolean reads(String body) {
     return request.caller().scrutineer()
         || MeetingRecorders.includes(request.person(), body, authority());

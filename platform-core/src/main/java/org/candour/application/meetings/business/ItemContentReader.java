@@ -14,7 +14,9 @@ import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
+import org.candour.engine.access.OutstandingDeclarations;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.Handover;
@@ -31,6 +33,11 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
       new HandoverContent.Section(
           "Withdrawn", List.of(new HandoverContent.Line("", "This was passed on by mistake.")));
 
+  private static final HandoverContent.Section UNDECLARED =
+      new HandoverContent.Section(
+          "Not shown yet",
+          List.of(new HandoverContent.Line("", "Open the case and make your declarations first.")));
+
   /** Returns the content by item id. The caller has checked that the user may see the items. */
   Map<String, List<ItemContent>> of(List<BusinessItem> items) {
     Map<String, List<HandoverContent.Section>> passed = new HashMap<>();
@@ -42,7 +49,8 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
           .ifPresent(
               row -> {
                 LoadedCase loaded = request.data().cases().load(row, request.now());
-                List<HandoverContent.Section> sections = sections(item, loaded);
+                List<HandoverContent.Section> sections =
+                    mustDeclare(row, loaded) ? List.of(UNDECLARED) : sections(item, loaded);
                 CaseIdentifiers own =
                     request.data().cases().identifiersIn(row, loaded.journal().entries());
                 matched.addAll(
@@ -63,6 +71,13 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
         (id, sections) ->
             content.put(id, sections.stream().map(section -> checked(section, matched)).toList()));
     return content;
+  }
+
+  /** Only those who can open a case are asked for its declarations. */
+  private boolean mustDeclare(CaseRow row, LoadedCase loaded) {
+    return !OutstandingDeclarations.by(request.person(), loaded.caseFile(), loaded.assessment())
+            .isEmpty()
+        && request.hasAccess(row.id());
   }
 
   /** A duty that is done again before the meeting updates its item. */

@@ -55,7 +55,7 @@ record PackContent(
     List<Passage> about,
     List<PackedPart> parts,
     FrontSheet frontSheet) {
-  private static final String AGENDA = "agenda";
+  static final String AGENDA = "agenda";
 
   /** One review in the pack. */
   record Review(List<PackedPart> parts, Supplier<Optional<CaseFrontSheet>> frontSheet) {}
@@ -236,15 +236,21 @@ record PackContent(
                 view.status().items().stream().map(ItemStanding::item),
                 business.stream()
                     .flatMap(found -> found.agenda().stream())
-                    .map(
-                        item ->
-                            item.item().id() + "@" + item.item().events(ItemChanged.class).size()))
+                    .map(PackContent::version))
             .collect(Collectors.joining(","));
     return passages.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new PackedPart(
                 AGENDA, "", "", "Agenda", "", items, passages, Optional.<FileView>empty()));
+  }
+
+  /** What was passed on can be withdrawn or withheld later, which a stored PDF must follow. */
+  private static String version(BusinessView.Item item) {
+    return item.item().id()
+        + "@"
+        + item.item().events(ItemChanged.class).size()
+        + (item.content().isEmpty() ? "" : item.content().toString());
   }
 
   private static List<PackedPart> files(

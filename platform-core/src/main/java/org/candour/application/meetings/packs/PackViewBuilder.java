@@ -12,6 +12,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.pdf.Booklet.Place;
@@ -59,6 +60,9 @@ record PackViewBuilder(
         .filter(part -> shown.contains(part.key()) && !part.caseId().isEmpty())
         .forEach(part -> cases.add(part.caseId()));
     cases.forEach(id -> request.accessLog().logPaper(request.caller(), name(), false, id));
+    if (of instanceof PackTarget.OfMeeting meeting && shown.contains(PackContent.AGENDA)) {
+      new BusinessViewBuilder(request).logHandovers(meeting.body(), meeting.meeting());
+    }
     return view;
   }
 

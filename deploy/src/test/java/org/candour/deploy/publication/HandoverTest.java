@@ -1,0 +1,342 @@
+package org.candour.deploy.publication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.REVIEW;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.step;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.business.UpcomingBusiness;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.validation.Strictness;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("What a case or matter passes to a group")
+class HandoverTest {
+  private static final String BOARD = "board";
+  private static final String TEXT = "The refuge kept no records.";
+  private static final CommandOptions NOW = CommandOptions.now();
+  private static final LocalDate TODAY = LocalDate.of(2026, 6, 1);
+  private static final String STEPS =
+      """
+      returns: { duty: Return sent, who: each involved agency, rule: NS-G-01, asks: { known: { name: What is known, takes: text } } }
+      pass: { duty: Board told, who: manager, rule: NS-G-01, tells: board }
+      """;
+  private static final String BODY =
+      """
+      bodies:
+        board:
+          name: Board
+          rule: NS-G-01
+          seats: { members: { name: Member, places: 3 } }
+          meets in public: { rule: NS-G-01 }
+          quorum: not set
+          chair: not set
+          decides by: not set
+      """;
+
+  private static InstallationFixture installation;
+
+  private PublishingCase review;
+  private PackTarget.OfMeeting pack;
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.create();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  @Test
+  void a_member_reads_it_until_they_have_a_conflict_of_interest() {
+    passOn("", "");
+    assertThat(readBy("bea")).allMatch(text -> text.contains(TEXT));
+    onAccess("mo", new AccessCommand.DeclareConflict(new PersonId("bea"), "A neighbour."));
+    assertWithheldFrom("bea");
+  }
+
+  @Test
+  void reading_the_pack_is_entered_in_the_access_log() {
+    passOn("", "");
+    assertThat(accessLog()).doesNotContain("Bea");
+    assertThat(review.packs.view(review.user("bea"), pack, 1)).isPresent();
+    assertThat(accessLog()).contains("Bea");
+  }
+
+  @Test
+  void words_that_an_agency_restricts_afterwards_are_withheld() {
+    passOn("", "");
+    record(new AgencyCommand.NameAgencies(REVIEW, Set.of("council")));
+    done(
+        review.record(
+            "mo",
+            new ProgressCommand.DoStep(
+                REVIEW,
+                "returns",
+                Optional.of("council"),
+                Optional.empty(),
+                Map.of("known", new Value.Text(TEXT))),
+            NOW.reportedAt(new OnDate(TODAY))));
+    done(
+        review
+            .casework
+            .returnChanges()
+            .execute(
+                review.user("mo"),
+                review.reference,
+                new ReturnChangeCommand.RestrictReturn(
+                    REVIEW, "returns", "council", Set.of("known"), Set.of()),
+                NOW));
+    assertWithheldFrom("bea");
+    assertThat(readBy("bea")).allMatch(text -> text.contains(RestrictedWords.MARKER));
+  }
+
+  @Test
+  void erased_text_goes_from_the_agenda_and_the_pack() {
+    passOn("", "");
+    long sequence =
+        review
+            .casework
+            .cases()
+            .view(review.user("mo"), review.reference)
+            .orElseThrow()
+            .history()
+            .stream()
+            .filter(entry -> entry.event() instanceof ActionPlanEvent.Recommended)
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+    record(
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(sequence, ActionPlanEvent.Recommended.TEXT)),
+            "A mistake."));
+    assertWithheldFrom("bea");
+  }
+
+  @Test
+  void it_waits_for_both_blind_steps() {
+    passOn(
+        """
+        first: { duty: First view, who: manager, rule: NS-G-01 }
+        second: { duty: Second view, who: director, blind to: first, rule: NS-G-01 }
+        """,
+        "");
+    record(step("first", Map.of()));
+    assertWithheldFrom("bea");
+    done(review.record("dee", step("second", Map.of()), NOW));
+    assertThat(readBy("bea")).allMatch(text -> text.contains(TEXT));
+  }
+
+  @Test
+  void a_member_who_can_open_the_case_makes_its_declarations_first() {
+    passOn(
+        "read: { duty: Case read, who: board, rule: NS-G-01 }",
+        "access: { rule: NS-G-01, declare first: { secret: { name: I will keep it confidential, rule: NS-G-01 } } }");
+    assertWithheldFrom("bea");
+    onAccess("bea", new AccessCommand.Declare(new PersonId("bea"), Set.of("secret")));
+    assertThat(readBy("bea")).allMatch(text -> text.contains(TEXT));
+  }
+
+  @Test
+  void a_guest_at_the_meeting_does_not_read_it() {
+    passOn("", "");
+    review.waitDays(1);
+    done(
+        review
+            .casework
+            .meetings()
+            .execute(
+                review.user("mo"),
+                BOARD,
+                pack.meeting(),
+                new AttendanceCommand.Arrive(
+                    new PersonId("kit"),
+                    AttendanceClass.INVITEE,
+                    MeetingMode.IN_ROOM,
+                    Optional.empty()),
+                NOW));
+    assertWithheldFrom("kit");
+  }
+
+  @Test
+  void the_public_agenda_cannot_include_it() {
+    passOn("", "");
+    TenantUser manager = review.user("mo");
+    String item =
+        review.casework.business().upcoming(manager, BOARD).orElseThrow().items().get(0).item();
+    assertThat(
+            PublishingCase.refusal(
+                review
+                    .casework
+                    .business()
+                    .execute(
+                        manager,
+                        BOARD,
+                        pack.meeting(),
+                        new BusinessCommand.ChangeItem(
+                            item, "Learning", "", Optional.empty(), true, ""),
+                        NOW)))
+        .contains("cannot be taken in public");
+    done(review.publicPage.turn(manager, true));
+    done(
+        review
+            .publications
+            .ofMeeting(manager, BOARD, pack.meeting())
+            .execute(new BusinessCommand.PublishMeeting(true), NOW.with(Strictness.PARTIAL)));
+    assertThat(review.publicPage.site(review.partnership).orElseThrow().releases().toString())
+        .contains("Board")
+        .doesNotContain(TEXT, review.reference);
+  }
+
+  @Test
+  void a_report_for_the_public_meets_its_duty_only_when_it_is_published() {
+    review =
+        new PublishingCase(
+            installation,
+            "",
+            policy ->
+                PublishingCase.asMatter(policy)
+                    + "period report: { for each: year, year begins: January, document: report, sections: { work: { name: Our work } } }"
+                        .indent(4)
+                    + BODY
+                    + "duties: { annual: { duty: Report published, who: board, opens: appraisal, rule: NS-G-01, at least: 1, in each: year } }"
+                        .indent(4));
+    review.confirmed("Our year", review.signedOff("A quiet year.", "whole"));
+    review.waitDays(7);
+    assertThat(annualDuty()).containsExactly("OPEN");
+    done(review.publish(false, "https://www.example.org/report"));
+    assertThat(annualDuty()).contains("KEPT");
+  }
+
+  private List<String> annualDuty() {
+    return review
+        .casework
+        .duties()
+        .of(review.user("mo"), BOARD)
+        .orElseThrow()
+        .obligations("annual")
+        .stream()
+        .map(owed -> owed.expected().state().name())
+        .toList();
+  }
+
+  /** Passes a recommendation to tomorrow's meeting, and stores the PDF of its pack. */
+  private void passOn(String moreSteps, String moreRules) {
+    review =
+        new PublishingCase(
+            installation, "", policy -> policy + (STEPS + moreSteps).indent(6) + BODY + moreRules);
+    review.appoint("bea", new HoldsSeat(BOARD, "members"), TODAY);
+    pack =
+        new PackTarget.OfMeeting(
+            BOARD,
+            done(review
+                    .casework
+                    .meetings()
+                    .call(
+                        review.user("mo"),
+                        BOARD,
+                        new OnDate(TODAY.plusDays(1)),
+                        MeetingMode.IN_ROOM,
+                        NOW))
+                .status()
+                .meeting());
+    record(
+        new ActionCommand.AgreeActions(
+            REVIEW, Optional.empty(), Optional.empty(), Optional.of(TEXT), List.of()));
+    record(step("pass", Map.of()));
+    done(review.packs.make(review.user("mo"), pack));
+    review.packPdfs.run("node", true);
+  }
+
+  private void record(CaseCommand command) {
+    done(review.record("mo", command, NOW));
+  }
+
+  private void onAccess(String person, AccessCommand command) {
+    done(review.casework.access().execute(review.user(person), review.reference, command, NOW));
+  }
+
+  private String accessLog() {
+    return review
+        .casework
+        .auditTrail()
+        .accessLog(review.user("mo"), review.reference, 1)
+        .orElseThrow()
+        .rows()
+        .toString();
+  }
+
+  private void assertWithheldFrom(String person) {
+    assertThat(readBy(person)).noneMatch(text -> text.contains(TEXT));
+  }
+
+  /** Returns the group's page, the meeting, the pack and its PDF. */
+  private List<String> readBy(String person) {
+    TenantUser user = review.user(person);
+    review.packs.requestPdf(user, pack, 1);
+    review.packPdfs.run("node", true);
+    return List.of(
+        review.casework.business().upcoming(user, BOARD).map(UpcomingBusiness::items).toString(),
+        review
+            .casework
+            .business()
+            .view(user, BOARD, pack.meeting())
+            .map(BusinessView::agenda)
+            .toString(),
+        review.packs.view(user, pack, 1).map(PackView::parts).toString(),
+        review.packs.open(user, pack, 1).map(HandoverTest::textOf).orElse(""));
+  }
+
+  private static String textOf(PackService.OpenedPack opened) {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try {
+      opened.content().writeTo(file);
+      try (PDDocument pdf = Loader.loadPDF(file.toByteArray())) {
+        return new PDFTextStripper().getText(pdf);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
