@@ -356,6 +356,15 @@ examples:
       - { name: An upheld decision leads to no review, when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { national-panel-scrutiny: met, scr-commissioned: not asked } } }
       - { name: Silence from the national panel is not agreement, when: { at: 2027-03-22, held: {} }, then: { steps: { national-panel-scrutiny: open } } }
 
+  overturned-review-stops:
+    name: A Serious Case Review replaces a review in another form that has begun
+    rules: [ST-I-05]
+    from: recommended
+    given: [{ decide: chair-decision, option: other-form }, { do: other-review-started }]
+    rows:
+      - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { scr-commissioned: open, other-review-started: not asked, malr-draft: not asked, findings: not asked, other-publication: not asked, action-plan-circulated: not asked } } }
+      - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { malr-draft: open } } }
+
   overturned-for-good:
     name: A decision overturned by the national panel cannot be made again
     rules: [ST-I-05]

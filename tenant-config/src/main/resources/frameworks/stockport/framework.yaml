@@ -728,10 +728,10 @@ reviews:
         says: The national panel scrutinises a decision not to hold a Serious Case Review and may overturn it.
         cites: Policy, Referrals
         level: refuse
-        assumed: If the decision is overturned, a Serious Case Review follows on the national panel's authority.
+        assumed: If the decision is overturned, a Serious Case Review follows on the national panel's authority, and any review in another form stops.
         outcomes:
           accepted: { name: Decision upheld, then: goes on }
-          overturned: { name: Decision overturned, then: goes on, decides instead: scr }
+          overturned: { name: Decision overturned, then: goes on, decides instead: scr, reopens: other-review-started }
         silence means: waits
       method-endorsed:
         endorsement: Independent Chair's endorsement of the methodology
