@@ -80,13 +80,22 @@ record ActionWork(Visit visit) {
       } else if (!checks && action.state().isOpen() && action.acceptedAt().isEmpty()) {
         report(
             visit.world(),
-            visit.user(),
+            visit.view().caller().inBusinessUnit() ? visit.user() : ownerOf(visit.world(), action),
             visit.reference(),
             action,
             ActionPlanEvent.ActionReported.Progress.COMMITTED);
       }
     }
     return checks ? "impact checked" : "accepted";
+  }
+
+  static TenantUser ownerOf(World world, ActionStatus action) {
+    Cast cast = world.cast();
+    return cast.user(
+        action
+            .person()
+            .filter(cast.everyone()::contains)
+            .orElseGet(() -> cast.contacts(action.agency()).get(0)));
   }
 
   /** Its owner reports on an action, or the business unit answers that report. */

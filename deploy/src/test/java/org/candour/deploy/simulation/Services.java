@@ -10,9 +10,11 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackWorkTrigger;
+import org.candour.application.policy.calendar.DeadlineRecalculator;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
 /** The application's services on one database, with a simulated clock. */
@@ -22,6 +24,7 @@ record Services(
     QueryRunner queries,
     AttachmentService attachments,
     PackService packs,
+    DeadlineRecalculator deadlines,
     PublicationService publications,
     PartnershipProvisioner provisioner) {
 
@@ -36,7 +39,13 @@ record Services(
         new QueryRunner(store, cache, clock),
         new AttachmentService(store, cache, clock, storage),
         new PackService(store, cache, clock, storage, new PackWorkTrigger()),
+        new DeadlineRecalculator(store, cache, clock),
         new PublicationService(store, cache, clock, storage),
         new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock));
+  }
+
+  /** Moves the dates that count from a meeting, as a job does seconds after one is booked. */
+  void recalculateDeadlines(PartnershipId partnership) {
+    deadlines.next(partnership, "").forEach(id -> deadlines.recalculate(partnership, id));
   }
 }

@@ -110,6 +110,7 @@ final class Simulation {
       } else {
         world.clock().advance(Duration.ofMinutes(world.dice().between(5, 90)));
         playOrAbandon(world.dice().pick(busy));
+        world.services().recalculateDeadlines(world.framework().partnership());
       }
     }
   }
@@ -212,13 +213,9 @@ final class Simulation {
   }
 
   private void advance(LiveCase played, ActionStatus action) {
-    List<PersonId> staff = world.cast().everyone();
-    PersonId owner =
-        action
-            .person()
-            .filter(staff::contains)
-            .orElseGet(() -> world.cast().contacts(action.agency()).get(0));
-    TenantUser user = action.state().waits() ? world.cast().manager() : world.cast().user(owner);
+
+    TenantUser user =
+        action.state().waits() ? world.cast().manager() : ActionWork.ownerOf(world, action);
     note(played, user.person() + ": " + action.action());
     if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
       throw new AssertionError("The action is not on its owner's list.");

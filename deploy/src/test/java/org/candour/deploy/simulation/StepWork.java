@@ -43,6 +43,11 @@ record StepWork(Visit visit) {
             .isEmpty()) {
       return Optional.of(new PublicationWork(visit).advance());
     }
+    if (duty.items().makesPlan()
+        && visit.task().name().startsWith("Complete the action plan for")) {
+      new ActionWork(visit).plan("");
+      return Optional.of("actions added");
+    }
     if (duty.items().concernsContacts()) {
       return Optional.of(new ContactWork(visit).perform());
     }

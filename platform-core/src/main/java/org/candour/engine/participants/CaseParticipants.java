@@ -14,6 +14,7 @@ import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -120,8 +121,10 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             .filter(framework::knowsAgency)
             .map(a -> agency(a, "referred the case", InvolvementKind.REFERRAL, review, framework));
     Stream<Involvement> named =
-        ofKind(events, AgenciesNamed.class)
-            .flatMap(agenciesNamed -> agenciesNamed.agencies().stream().sorted())
+        Stream.concat(
+                ofKind(events, AgenciesNamed.class)
+                    .flatMap(agenciesNamed -> agenciesNamed.agencies().stream().sorted()),
+                selfDeclared(review, events))
             .map(
                 a -> agency(a, "is involved in the case", InvolvementKind.NAME, review, framework));
     Stream<Involvement> sits =
@@ -162,6 +165,16 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             owners(review, events, framework),
             keepers(review, framework))
         .flatMap(Function.identity());
+  }
+
+  /** Returns the agencies that answered that they are involved, which need not be named too. */
+  private static Stream<String> selfDeclared(ReviewStatus review, List<JournalEvent> events) {
+    return ofKind(events, StepDone.class)
+        .filter(
+            done ->
+                review.type().step(done.step()).orElse(null) instanceof Step.Obligation duty
+                    && done.answer().filter(duty.involving()::contains).isPresent())
+        .flatMap(done -> done.agency().stream());
   }
 
   /** A matter is open from the start to the groups and roles that open it or take its steps. */
@@ -322,7 +335,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
 
   /**
    * If every agency is asked, each participates until it has answered. Those found to be involved
-   * are then named as such.
+   * then stay as such.
    */
   private static Stream<Owner> responsibleParty(
       StepStatus status, ReviewStatus review, Framework framework) {

@@ -16,6 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -161,6 +162,13 @@ record StepTasks(
               TaskOwner.BUSINESS_UNIT,
               "List the family for " + owner.name() + " to contact"));
     }
+    if (awaitsActions(status.step(), owner)) {
+      return List.of(
+          factory.task(
+              Task.Kind.DO,
+              TaskOwner.BUSINESS_UNIT,
+              "Complete the action plan for " + owner.name()));
+    }
     Task task = factory.task(kind(status, owner), owner, name(status)).notBefore(from(status));
     // A missed repeat stays overdue until it is done, so that the date does not move with time.
     return List.of(
@@ -175,14 +183,27 @@ record StepTasks(
    */
   private boolean awaitsFamilyList(Step step, TaskOwner owner) {
     return step.items().isFor(StepItems.ForEach.FAMILY_MEMBER)
-        && !owner.isBusinessUnit()
+        && isOutsideUnit(step, owner)
+        && Contacts.of(caseFile.journal()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
+  }
+
+  /** Only the business unit can add actions, so another owner has no plan to send until then. */
+  private boolean awaitsActions(Step step, TaskOwner owner) {
+    return step instanceof Step.Obligation duty
+        && duty.answers().isEmpty()
+        && step.items().fills(StepItems.Makes.ACTIONS)
+        && isOutsideUnit(step, owner)
+        && !PlanRequirements.of(step, "", assessment.plan().ofReview(review.review())).isEmpty();
+  }
+
+  private boolean isOutsideUnit(Step step, TaskOwner owner) {
+    return !owner.isBusinessUnit()
         && !(step.owner() instanceof Owner.HolderOf holder
             && caseFile
                 .frameworks()
                 .version(review.version())
                 .filter(version -> version.businessUnitPosts().contains(holder.post()))
-                .isPresent())
-        && Contacts.of(caseFile.journal()).in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
+                .isPresent());
   }
 
   private boolean isFirstToSend(StepStatus status, ReportTemplate report) {

@@ -12,6 +12,7 @@ import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -19,6 +20,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.MissingFacts;
@@ -72,6 +74,20 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             family: { duty: Family told, task: Tell the family, for each: family member, who: director, rule: NS-G-01 }
+        learning:
+          name: Learning
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            plan: { duty: Plan sent, task: Send the plan, makes: actions, who: director, rule: NS-G-01 }
+        trawl:
+          name: Trawl
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            check: { duty: Records checked, who: every agency, answers: { known: Known, unknown: Not known }, involves: known, asks: { found: { name: What was found, takes: text } }, rule: NS-G-01 }
         outcome:
           name: Outcome
           concept: rapid review
@@ -440,5 +456,49 @@ class CaseTasksTest {
     c.does(c.done("commission")).does(c.done("publish"));
 
     assertThat(ReviewProgress.of(c.review(), c.now()).phase()).contains("Review, publication");
+  }
+
+  @Test
+  void the_business_unit_completes_the_plan_before_anyone_else_is_asked_to_send_it() {
+    c = referred("learning");
+    assertThat(names("manager")).containsExactly("Complete the action plan for the Director");
+    assertThat(names("director")).isEmpty();
+
+    c.does(
+        new ActionAgreed(
+            "action-1",
+            "review-1",
+            Optional.empty(),
+            Optional.empty(),
+            "force",
+            Optional.empty(),
+            LocalDate.of(2026, 9, 1),
+            Map.of(
+                ActionAgreed.TEXT,
+                CaseDriver.text("Train staff."),
+                ActionAgreed.MEASURE,
+                CaseDriver.text("All attend."))));
+
+    assertThat(names("manager")).isEmpty();
+    assertThat(names("director")).containsExactly("Send the plan");
+  }
+
+  @Test
+  void an_agency_keeps_the_case_only_if_it_answers_that_it_is_involved() {
+    for (String answer : List.of("known", "unknown")) {
+      c = referred("trawl");
+      c.by("member")
+          .does(
+              new ProgressEvent.StepDone(
+                  "review-1",
+                  "check",
+                  Optional.of("force"),
+                  Optional.of(answer),
+                  Map.of("found", CaseDriver.text("We looked."))));
+
+      assertThat(new AccessRules(c.caseFile(), c.assessment()).of(new PersonId("member")).open())
+          .as(answer)
+          .isEqualTo(answer.equals("known"));
+    }
   }
 }
