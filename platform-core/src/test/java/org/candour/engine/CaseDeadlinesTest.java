@@ -15,10 +15,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -370,5 +373,18 @@ class CaseDeadlinesTest {
         "3 March 2026 at 9am: 24 hours after 2 March 2026 at 9am. Counted from: the referral was"
             + " received.",
         due.message());
+  }
+
+  @Test
+  void a_deadline_that_passed_before_the_referral_is_counted_from_the_referral() {
+    CaseScenario late = CaseScenario.referred(CaseScenario.blank("Wed 1 Apr 2026 9:00"), false);
+
+    assertEquals(
+        Set.of(TestDates.day("Wed 1 Apr 2026")),
+        Set.copyOf(
+            new ReviewFiguresCalculator(late.caseFile(), late.now().instant())
+                .all()
+                .get(0)
+                .daysOf(ReviewFigures.Concern.OVERDUE)));
   }
 }

@@ -107,7 +107,7 @@ record ActionWork(Visit visit) {
       } else if (!checks && action.state().isOpen() && action.acceptedAt().isEmpty()) {
         report(
             visit.world(),
-            visit.user(),
+            visit.view().caller().inBusinessUnit() ? visit.user() : visit.world().cast().manager(),
             visit.reference(),
             action,
             ActionPlanEvent.ActionReported.Progress.COMMITTED);

@@ -33,13 +33,29 @@ record ReturnWork(Visit visit) {
   /** How long after its due date a return is given up on. */
   private static final int DAYS_OF_CHASING = 4;
 
+  /** If the form has no agency to ask, the person selects some. */
   String request() {
+    try {
+      return request(false);
+    } catch (Attempts.Refusal refusal) {
+      if (!refusal.getMessage().equals("Select at least one agency.")) {
+        throw refusal;
+      }
+      return request(true);
+    }
+  }
+
+  private String request(boolean mustSelect) {
     Step.Obligation duty = (Step.Obligation) visit.step();
     StepStatus returns = visit.review().step(duty.requests().orElse(duty.id())).orElseThrow();
     Set<String> agencies = new TreeSet<>();
     if (returns.step().owner() instanceof Owner.EachInvolvedAgency
-        && returns.agencies().isEmpty()) {
-      agencies.addAll(visit.dice().shuffled(visit.world().cast().agencies()).subList(0, 2));
+        && (mustSelect || returns.agencies().isEmpty())) {
+      agencies.addAll(
+          visit.dice().shuffled(visit.world().cast().agencies()).stream()
+              .filter(agency -> !returns.agencies().contains(agency))
+              .limit(2)
+              .toList());
     }
     Map<String, PersonId> contacts = new TreeMap<>();
     agencies.stream()

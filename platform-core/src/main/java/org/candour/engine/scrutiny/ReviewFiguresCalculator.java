@@ -21,6 +21,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.DecisionOption;
@@ -69,9 +70,15 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   private static List<KnownEntry> entriesOf(ReviewStatus review, Journal journal) {
     return journal.known().stream()
         .filter(k -> !k.withdrawn())
-        .filter(
-            k -> ReviewJournalIndex.reviewOf(k.event()).filter(review.review()::equals).isPresent())
+        .filter(k -> reviewOf(k.event()).filter(review.review()::equals).isPresent())
         .toList();
+  }
+
+  /** A release carries the reason for publishing against a rule. */
+  private static Optional<String> reviewOf(JournalEvent event) {
+    return event instanceof PublicationEvent.ReleasePublished release
+        ? Optional.of(release.review())
+        : ReviewJournalIndex.reviewOf(event);
   }
 
   private ReviewFigures of(
@@ -176,6 +183,8 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
                         ? due.day().map(last -> last.plusDays(1))
                         : due.dueBefore().map(LondonTime::dayOf))
                     .stream())
+        // No period before the referral has the review, so an earlier deadline would never count.
+        .map(day -> Collections.max(List.of(day, review.opened().day())))
         .toList();
   }
 
