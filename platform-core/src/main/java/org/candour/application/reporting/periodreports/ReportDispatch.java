@@ -1,9 +1,5 @@
 package org.candour.application.reporting.periodreports;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,17 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.reports.LetterheadService;
-import org.candour.document.pdf.GeneratedPaper;
-import org.candour.document.pdf.PdfPrinter;
-import org.candour.domain.journal.EntryBasis;
+import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -30,13 +20,10 @@ import org.candour.domain.rule.Reason;
  * A report that is about to be sent for approval, or the reasons why it cannot be. It is prepared
  * in a transaction and sent outside it, because printing and storing a file are slow.
  */
-record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
+record ReportDispatch(List<Reason> refusal, Optional<PaperDispatch> ready) {
 
   static final Reason NOT_STARTED =
       Reason.integrity("review", "This report has not been started.").withRemedy("Start it first.");
-
-  /** The paper, where it is attached and on what basis the step is recorded. */
-  record Ready(GeneratedPaper paper, AttachmentTarget.InCase target, CommandOptions options) {}
 
   static ReportDispatch of(LocatedReport report) {
     Optional<Step> step = report.template().draftingStep(report.type());
@@ -75,22 +62,12 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
     return new ReportDispatch(
         List.of(),
         Optional.of(
-            new Ready(
+            new PaperDispatch(
                 PeriodReportPaper.of(view, LetterheadService.printed(report.request()), false),
-                new AttachmentTarget.InCase(
-                    matter.row().reference(),
-                    Optional.of(
-                        new ReviewStepKey(matter.status().matter().review(), step.get().id())),
-                    Optional.empty(),
-                    Optional.of(report.template().document())),
-                owner
-                    ? CommandOptions.now()
-                    : new CommandOptions(
-                        EntryBasis.REPORT,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()))));
+                matter.row().reference(),
+                new ReviewStepKey(matter.status().matter().review(), step.get().id()),
+                report.template().document(),
+                owner)));
   }
 
   private static ReportDispatch refused(Reason reason) {
@@ -103,35 +80,7 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
     if (ready.isEmpty()) {
       return refusal;
     }
-    AttachmentTarget.InCase target = ready.get().target();
-    Outcome<?> outcome;
-    try {
-      ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-      new PdfPrinter().print(ready.get().paper(), pdf);
-      IncomingFile file =
-          new IncomingFile(
-              ready.get().paper().fileName() + ".pdf", new ByteArrayInputStream(pdf.toByteArray()));
-      outcome = attachments.attach(user, target, file, options.forFollowUp());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    if (outcome instanceof Outcome.Done<?>) {
-      ReviewStepKey step = target.of().orElseThrow();
-      outcome =
-          cases.execute(
-              user,
-              target.reference(),
-              new ProgressCommand.DoStep(
-                  step.review(), step.step(), Optional.empty(), Optional.empty(), Map.of()),
-              ready.get().options().with(options.strictness()));
-    }
-    if (outcome instanceof Outcome.Refused<?> refused) {
-      return refused.reasons();
-    }
-    return outcome instanceof Outcome.Done<?>
-        ? List.of()
-        : List.of(
-            Reason.integrity(
-                "review", "The report changed while it was being sent. Send it again."));
+    List<Reason> refused = ready.get().attach(user, attachments, options);
+    return refused.isEmpty() ? ready.get().complete(user, cases, Map.of(), options) : refused;
   }
 }
