@@ -33,7 +33,9 @@ class HomeListRepositoryTest {
             HomeList.ACCESS_REQUESTS,
             HomeList.PUBLIC_REFERRALS,
             HomeList.DISCLOSURE_TASKS,
-            HomeList.OPEN_ACTIONS, HomeList.IMPORTED_HISTORY, HomeList.SETUP_TASKS,
+            HomeList.OPEN_ACTIONS,
+            HomeList.IMPORTED_HISTORY,
+            HomeList.SETUP_TASKS,
             HomeList.FAILED_MESSAGES);
     assertThat(of(db, TestStore.SAM)).contains(HomeList.MINUTES, HomeList.RETURN_APPROVALS);
 

@@ -364,7 +364,9 @@ record ComparisonCharts(Comparison comparison) {
                         + Plural.choose(
                             all().size(),
                             "",
-                            ", out of " + comparison.total(Measure.ACTIONS_OVERDUE) + " overdue in all"))
+                            ", out of "
+                                + comparison.total(Measure.ACTIONS_OVERDUE)
+                                + " overdue in all"))
             .orElse("No actions are overdue"),
         Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),

@@ -1,15 +1,14 @@
 package org.candour.web.meetings.bodies;
 
-import org.candour.application.common.store.DueRow;
-import org.candour.domain.body.frequency.ExpectedOccurrence;
-import org.candour.engine.meetings.RecurringObligation;
-import java.time.LocalDate;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.DueRow;
 import org.candour.application.meetings.BodyView;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.body.frequency.Frequency;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DutyEvent.DutyDone;
@@ -20,6 +19,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.meetings.RecurringObligation;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
@@ -85,7 +85,9 @@ public record DutyPanel(
             caller),
         view.mine().contains(duty.id()) ? here : "",
         work(duty, view, caller),
-        scrutinyUrl(duty, caller).or(() -> reportUrl(duty, view, caller)).or(
+        scrutinyUrl(duty, caller)
+            .or(() -> reportUrl(duty, view, caller))
+            .or(
                 () ->
                     duty.opens()
                         .map(
@@ -95,16 +97,28 @@ public record DutyPanel(
             .orElse(""));
   }
 
-  /** Returns the report that is now a task, or else the list of reports, if a report meets the duty. */
-private static Optional<String> reportUrl(RecurringDuty duty, BodyView view, Caller caller) {
-String list = Urls.of("p", caller.user().partnership().value(), "reports");
-Optional<LocalDate> due = view.obligations(duty.id()).stream().map(RecurringObligation::expected).filter(ExpectedOccurrence::open).map(ExpectedOccurrence::by)
-.filter(day -> !day.isAfter(view.day().plusDays(DueRow.NOTICE.toDays()))).findFirst();
-return view.framework().reportFor(duty).map(report -> due.map(day -> report.periodContaining(day.plusDays(1)).previous())
-.map(period -> list + Urls.of(duty.opens().orElseThrow(), period.id())).orElse(list));
-}
+  /**
+   * Returns the report that is now a task, or else the list of reports, if a report meets the duty.
+   */
+  private static Optional<String> reportUrl(RecurringDuty duty, BodyView view, Caller caller) {
+    String list = Urls.of("p", caller.user().partnership().value(), "reports");
+    Optional<LocalDate> due =
+        view.obligations(duty.id()).stream()
+            .map(RecurringObligation::expected)
+            .filter(ExpectedOccurrence::open)
+            .map(ExpectedOccurrence::by)
+            .filter(day -> !day.isAfter(view.day().plusDays(DueRow.NOTICE.toDays())))
+            .findFirst();
+    return view.framework()
+        .reportFor(duty)
+        .map(
+            report ->
+                due.map(day -> report.periodContaining(day.plusDays(1)).previous())
+                    .map(period -> list + Urls.of(duty.opens().orElseThrow(), period.id()))
+                    .orElse(list));
+  }
 
-/** Returns the scrutiny page on which a duty is met, if it is an audit or a diary entry. */
+  /** Returns the scrutiny page on which a duty is met, if it is an audit or a diary entry. */
   private static Optional<String> scrutinyUrl(RecurringDuty duty, Caller caller) {
     return duty.opens()
         .flatMap(caller.framework()::pathway)

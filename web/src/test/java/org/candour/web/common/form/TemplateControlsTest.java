@@ -34,16 +34,22 @@ class TemplateControlsTest {
   }
 
   /** Velocity prints the call of an unknown macro as text. */
-@Test void call_only_macros_that_exist() throws IOException {
-List<String> known = new ArrayList<>(List.of("if", "elseif", "else", "end", "foreach", "set", "macro", "parse", "define"));
-Pattern definition = Pattern.compile("#macro\\((\\w+)");
-for (String file : containing(definition.pattern())) {
-definition.matcher(Files.readString(PAGES.resolve(file))).results().forEach(macro -> known.add(macro.group(1)));
-}
-assertThat(containing("#@?(?!(" + String.join("|", known) + ")\\()\\w+\\(")).isEmpty();
-}
+  @Test
+  void call_only_macros_that_exist() throws IOException {
+    List<String> known =
+        new ArrayList<>(
+            List.of("if", "elseif", "else", "end", "foreach", "set", "macro", "parse", "define"));
+    Pattern definition = Pattern.compile("#macro\\((\\w+)");
+    for (String file : containing(definition.pattern())) {
+      definition
+          .matcher(Files.readString(PAGES.resolve(file)))
+          .results()
+          .forEach(macro -> known.add(macro.group(1)));
+    }
+    assertThat(containing("#@?(?!(" + String.join("|", known) + ")\\()\\w+\\(")).isEmpty();
+  }
 
-private static List<String> containing(String regex) throws IOException {
+  private static List<String> containing(String regex) throws IOException {
     Pattern pattern = Pattern.compile(regex);
     List<String> found = new ArrayList<>();
     try (Stream<Path> files = Files.walk(PAGES)) {

@@ -1,9 +1,6 @@
 package org.candour.web.meetings.bodies;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.candour.domain.pathway.RecurringDuty;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.config.BundledFrameworks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +17,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.business.UpcomingBusiness;
+import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
@@ -35,7 +33,9 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
@@ -267,16 +267,36 @@ class BodyPagesTest {
     assertTrue(html.contains("14 April 2026 at 11am"), html);
   }
 
-@Test void a_report_that_is_due_links_to_its_own_period() {
-assertThat(reportLinkOn(LocalDate.of(2026, 12, 29))).endsWith("/reports/review-highlight-report/2026-10");
-assertThat(reportLinkOn(LocalDate.of(2027, 1, 5))).endsWith("/reports");
-}
+  @Test
+  void a_report_that_is_due_links_to_its_own_period() {
+    assertThat(reportLinkOn(LocalDate.of(2026, 12, 29)))
+        .endsWith("/reports/review-highlight-report/2026-10");
+    assertThat(reportLinkOn(LocalDate.of(2027, 1, 5))).endsWith("/reports");
+  }
 
-private String reportLinkOn(LocalDate day) {
-Framework policy = BundledFrameworks.framework(new PartnershipId("mk-together"));
-RecurringDuty duty = policy.duties().values().stream().filter(each -> each.opens().equals(Optional.of("review-highlight-report"))).findFirst().orElseThrow();
-String body = duty.body().orElse("");
-BodyView view = new BodyView(policy, body, day, List.of(), List.of(duty), Engine.duties(policy, DutyHistory.in(body, List.of(), day), day, bodyFile().calendar()), List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of(), "tag");
-return DutyPanel.of(duty, view, caller(MANAGER), NOW).register();
-}
+  private String reportLinkOn(LocalDate day) {
+    Framework policy = BundledFrameworks.framework(new PartnershipId("mk-together"));
+    RecurringDuty duty =
+        policy.duties().values().stream()
+            .filter(each -> each.opens().equals(Optional.of("review-highlight-report")))
+            .findFirst()
+            .orElseThrow();
+    String body = duty.body().orElse("");
+    BodyView view =
+        new BodyView(
+            policy,
+            body,
+            day,
+            List.of(),
+            List.of(duty),
+            Engine.duties(policy, DutyHistory.in(body, List.of(), day), day, bodyFile().calendar()),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            Map.of(),
+            "tag");
+    return DutyPanel.of(duty, view, caller(MANAGER), NOW).register();
+  }
 }
