@@ -36,7 +36,8 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
       CrawlUser unit,
       Map<String, CrawlUser> asking,
       CrawlUser late,
-      Optional<CrawlUser> scrutineer) {}
+      Optional<CrawlUser> scrutineer,
+      CrawlUser scrutinyAuthor) {}
 
   /** Creates the data and returns its ids by parameter name. */
   Map<String, String> create(String agency, String meeting, String item) {

@@ -168,8 +168,17 @@ class IsolationIT {
             .filter(person -> !person.isEmpty())
             .map(person -> new DemoSignInClient.Person(partnership, person))
             .map(person -> CrawlUser.apiOnly(door, browser, "the scrutineer", person));
+    // Dudley has no scrutineer, and its chair writes that section of the annual report.
+    CrawlUser scrutinyAuthor =
+        scrutineer.orElseGet(
+            () ->
+                CrawlUser.apiOnly(
+                    door,
+                    browser,
+                    "the chair",
+                    new DemoSignInClient.Person(partnership, "robert-okafor")));
     return TenantTestData.create(
-            new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer), story)
+            new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer, scrutinyAuthor), story)
         .withCurrentEtags()
         .openedBy(operator());
   }

@@ -158,7 +158,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   TenantTestData withNewSavedForm(CrawlUser late) {
     String id =
         new CaseParticipantsSetup(
-                new CaseParticipantsSetup.Cast(unit, Map.of(), late, Optional.empty()),
+                new CaseParticipantsSetup.Cast(unit, Map.of(), late, Optional.empty(), unit),
                 "/api/partnerships/" + partnership,
                 values.of("", "reference"),
                 values.of("", "mark"))
@@ -783,14 +783,17 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
                 + TestClock.today().plusMonths(1)
                 + "'}}");
     JsonNode sections = get(unit, report).path("sections");
-    sections.forEach(
-        section ->
-            post(
-                section.path("canWrite").asBoolean() ? unit : cast.scrutineer().orElseThrow(),
-                report + "/entries",
-                "{'do': 'write-section', 'section': '"
-                    + section.path("id").asText()
-                    + "', 'text': 'A few words.'}"));
+    sections
+        .valueStream()
+        .filter(section -> !section.path("optional").asBoolean())
+        .forEach(
+            section ->
+                post(
+                    section.path("canWrite").asBoolean() ? unit : cast.scrutinyAuthor(),
+                    report + "/entries",
+                    "{'do': 'write-section', 'section': '"
+                        + section.path("id").asText()
+                        + "', 'text': 'A few words.'}"));
     JsonNode table =
         sections
             .valueStream()
