@@ -27,7 +27,7 @@ record PublicationWork(Visit visit) {
         if (visit.task().kind() != Task.Kind.RELEASE) {
           yield prepare(release);
         }
-        boolean back = visit.plot().setback();
+        boolean back = visit.plot().setback() || release.hasNewMatches();
         execute(
             EntryBasis.ACT,
             back
@@ -35,7 +35,7 @@ record PublicationWork(Visit visit) {
                 : new PublicationCommand.ConfirmRelease(review, step, draft));
         yield back ? "sent back" : "confirmed";
       }
-      case CONFIRMED -> {
+      case CONFIRMED -> { if (release.hasNewMatches()) { yield prepare(release); }
         String option =
             release.status().draft().flatMap(found -> found.event().answer()).orElse("");
         String address = release.rules().toEveryAgency() ? "" : "https://www.example.org/reviews";
@@ -100,7 +100,7 @@ record PublicationWork(Visit visit) {
         .world()
         .services()
         .publications()
-        .viewWithoutSearch(visit.user(), visit.reference())
+        .view(visit.user(), visit.reference())
         .flatMap(view -> view.release(visit.task().review(), visit.task().step()))
         .orElseThrow(() -> new Attempts.Refusal("The publication's page is not found."));
   }

@@ -40,7 +40,7 @@ record StepTasks(
     MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
     List<Task> tasks = new ArrayList<>();
     for (StepStatus status : review.steps()) {
-      if (status.isDone() || isAtWill(status)) {
+      if (status.isDone() || isAtWill(status) || hasNoProgressToReport(status)) {
         continue;
       }
       if (meetings.isTakenAtMeeting(status)) {
@@ -123,7 +123,13 @@ record StepTasks(
             .noneMatch(after -> after.step().equals(status.step().id()));
   }
 
-  private List<Task> of(StepStatus status) {
+  /** A progress report that has no interval is a task again only when an action has moved on. */
+private boolean hasNoProgressToReport(StepStatus status) {
+return status.step().items().reportsOnActions() && status.step().recurrence().isEmpty()
+&& status.sequence().filter(report -> assessment.plan().ofReview(review.review()).actions().stream().flatMap(action -> action.updates().stream()).allMatch(update -> update.sequence() < report)).isPresent();
+}
+
+private List<Task> of(StepStatus status) {
     List<PendingTask> owed =
         pending.stream()
             .filter(

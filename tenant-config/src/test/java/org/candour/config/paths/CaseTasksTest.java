@@ -81,6 +81,7 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             plan: { duty: Plan sent, task: Send the plan, makes: actions, who: director, rule: NS-G-01 }
+            progress: { duty: Progress reported, task: Report progress, after: [plan], reports on actions: yes, who: director, rule: NS-G-01 }
         trawl:
           name: Trawl
           concept: rapid review
@@ -481,6 +482,11 @@ class CaseTasksTest {
 
     assertThat(names("manager")).isEmpty();
     assertThat(names("director")).containsExactly("Send the plan");
+
+for (String step : List.of("plan", "progress")) {
+c.by("director").does(new ProgressEvent.StepDone("review-1", step, Optional.empty(), Optional.empty(), Map.of()));
+}
+assertThat(names("director")).as("nothing has changed since the report").isEmpty();
   }
 
   @Test
