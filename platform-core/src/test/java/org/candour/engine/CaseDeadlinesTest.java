@@ -353,9 +353,13 @@ class CaseDeadlinesTest {
     @Test
     void starts_the_endorsers_clock_again_with_the_new_decision() {
       CaseScenario again =
-          story.challengeAnswered().on("Mon 16 Mar 2026 9:00") .by(PeopleFixtures.MANAGER) .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
+          story
+              .challengeAnswered()
+              .on("Mon 16 Mar 2026 9:00")
+              .by(PeopleFixtures.MANAGER)
+              .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
 
- assertEquals(StepStatus.State.MET, again.step("what-next").state());
+      assertEquals(StepStatus.State.MET, again.step("what-next").state());
       assertEquals(StepStatus.State.OPEN, again.step("scrutiny").state());
       assertEquals(Optional.of(day("Wed 18 Mar 2026")), again.due("scrutiny", "NS-H-08").day());
     }

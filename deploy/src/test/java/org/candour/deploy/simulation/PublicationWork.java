@@ -35,7 +35,10 @@ record PublicationWork(Visit visit) {
                 : new PublicationCommand.ConfirmRelease(review, step, draft));
         yield back ? "sent back" : "confirmed";
       }
-      case CONFIRMED -> { if (release.hasNewMatches()) { yield prepare(release); }
+      case CONFIRMED -> {
+        if (release.hasNewMatches()) {
+          yield prepare(release);
+        }
         String option =
             release.status().draft().flatMap(found -> found.event().answer()).orElse("");
         String address = release.rules().toEveryAgency() ? "" : "https://www.example.org/reviews";

@@ -124,12 +124,20 @@ record StepTasks(
   }
 
   /** A progress report that has no interval is a task again only when an action has moved on. */
-private boolean hasNoProgressToReport(StepStatus status) {
-return status.step().items().reportsOnActions() && status.step().recurrence().isEmpty()
-&& status.sequence().filter(report -> assessment.plan().ofReview(review.review()).actions().stream().flatMap(action -> action.updates().stream()).allMatch(update -> update.sequence() < report)).isPresent();
-}
+  private boolean hasNoProgressToReport(StepStatus status) {
+    return status.step().items().reportsOnActions()
+        && status.step().recurrence().isEmpty()
+        && status
+            .sequence()
+            .filter(
+                report ->
+                    assessment.plan().ofReview(review.review()).actions().stream()
+                        .flatMap(action -> action.updates().stream())
+                        .allMatch(update -> update.sequence() < report))
+            .isPresent();
+  }
 
-private List<Task> of(StepStatus status) {
+  private List<Task> of(StepStatus status) {
     List<PendingTask> owed =
         pending.stream()
             .filter(

@@ -483,10 +483,13 @@ class CaseTasksTest {
     assertThat(names("manager")).isEmpty();
     assertThat(names("director")).containsExactly("Send the plan");
 
-for (String step : List.of("plan", "progress")) {
-c.by("director").does(new ProgressEvent.StepDone("review-1", step, Optional.empty(), Optional.empty(), Map.of()));
-}
-assertThat(names("director")).as("nothing has changed since the report").isEmpty();
+    for (String step : List.of("plan", "progress")) {
+      c.by("director")
+          .does(
+              new ProgressEvent.StepDone(
+                  "review-1", step, Optional.empty(), Optional.empty(), Map.of()));
+    }
+    assertThat(names("director")).as("nothing has changed since the report").isEmpty();
   }
 
   @Test
