@@ -1255,7 +1255,7 @@ components:
         often: { description: "The frequency, as text." }
         tells: { description: The recipients of the outcome. }
         mayRecord: { description: Whether the caller may record the duty as done. }
-        opens: { description: The type of matter in which the work is done. Finishing one, or sending its report, meets the duty. }
+        opens: { description: "The type of matter in which the work is done. Finishing one, or sending its report, meets the duty." }
     DutyWork:
       x-record: org.candour.api.meetings.StandingDutyResponse$WorkResponse
       description: A matter that met the duty.

@@ -10,6 +10,7 @@ import org.candour.application.common.identifiers.PersonName;
 import org.candour.application.common.identifiers.WordIndex;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PlainPassages;
 
 /**
  * Replaces chosen names in generated text.
@@ -63,7 +64,7 @@ public final class NameRedactor {
     return new GeneratedPaper(
         redact(paper.title()),
         paper.marking(),
-        paper.passages().stream().map(this::redact).toList());
+        PlainPassages.of(paper.passages()).stream().map(this::redact).toList());
   }
 
   private Passage redact(Passage passage) {
