@@ -91,6 +91,14 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   private Map<String, CaseSummary> cases() {
     Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
+    List<String> expired =
+        cases.entrySet().stream()
+            .filter(each -> each.getValue().hasExpired(request.now()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!expired.isEmpty()) {
+      cases.putAll(projector().rebuild(request.tx().cases().byIds(request.partnership(), expired)));
+    }
     cases.putAll(projector().rebuild("", Integer.MAX_VALUE));
     return cases;
   }
