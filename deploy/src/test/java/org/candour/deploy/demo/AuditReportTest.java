@@ -26,6 +26,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
@@ -34,15 +35,18 @@ import org.candour.deploy.database.TestDatabase;
 import org.candour.document.pdf.PlainPassages;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.challenges.Challenge;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.learning.LearningJournal;
@@ -237,6 +241,30 @@ class AuditReportTest {
     assertThat(reports.paper(member, NEGLECT)).isEmpty();
     assertThat(cases.view(member, NEGLECT).orElseThrow().history())
         .noneMatch(entry -> entry.event() instanceof ReportEvent);
+  }
+
+  @Test
+  void a_challenge_to_a_section_is_answered_before_the_report_is_sent() {
+    doStep(MK, SECTION_11, "moderated");
+    assertThat(text(MK, SECTION_11)).doesNotContain("areas to improve");
+    find(MK, SECTION_11, "Few services ask children.", false);
+    execute(
+        user("mk-together", "imran-qureshi"),
+        SECTION_11,
+        new ScrutinyCommand.NoteScrutiny(
+            ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
+            "Why is the council missing?",
+            Optional.of(ChallengeSubject.ofSection(REVIEW, "results"))));
+
+    Challenge challenge = matter(MK, SECTION_11).challenges().get(0).challenge();
+    assertThat(challenge.target().map(Challenge.Target::name)).contains("Audit report: Results");
+    assertThat(refusal(send(MK, SECTION_11))).contains("challenge");
+
+    execute(
+        MK,
+        SECTION_11,
+        new ScrutinyCommand.AnswerChallenge(challenge.sequence(), "It did not reply."));
+    done(send(MK, SECTION_11));
   }
 
   /** The report reaches the group's next agenda by itself. */

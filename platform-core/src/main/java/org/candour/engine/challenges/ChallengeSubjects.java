@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.journal.ChallengeSubject;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
@@ -50,6 +51,10 @@ public record ChallengeSubjects(Assessment assessment) {
                               names.put(
                                   ChallengeSubject.ofSection(id, section.id()),
                                   "Report: " + section.name())));
+      for (AuditReportTemplate.Section section :
+          AuditReportTemplate.of(type).map(AuditReportTemplate::sections).orElse(List.of())) {
+        names.put(ChallengeSubject.ofSection(id, section.id()), "Audit report: " + section.name());
+      }
     }
     return names;
   }
@@ -78,7 +83,10 @@ public record ChallengeSubjects(Assessment assessment) {
         found ->
             new Challenge.Target(
                 found,
-                draftingStep(found).stream().toList(),
+                draftingStep(found)
+                    .or(() -> AuditReportTemplate.of(found.type()).map(AuditReportTemplate::step))
+                    .stream()
+                    .toList(),
                 subject.section(),
                 all().getOrDefault(subject, "Report")));
   }

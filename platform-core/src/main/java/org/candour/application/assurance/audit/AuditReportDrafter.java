@@ -145,7 +145,12 @@ final class AuditReportDrafter {
     };
   }
 
+  /** Until findings are recorded, "0 areas to improve" would read as a verdict. */
   private List<Passage> summary() {
+    if (findings.isEmpty()) {
+      return List.of(
+          new Passage.Lead(results.purpose()), new Passage.KeyFigures(List.of(results.returned())));
+    }
     return List.of(
         new Passage.Lead(results.purpose()),
         new Passage.KeyFigures(

@@ -50,7 +50,10 @@ public class AuditReportController extends AbstractController {
     return preview != null || !report.canEdit()
         ? FormFlow.of(form -> page("audit/report.vm", report, AuditReportTemplate.SUMMARY, done))
             .show()
-        : editor(SectionEditor.firstGap(AuditReportPage.outline(report)), done)
+        : editor(
+                SectionEditor.firstGap(
+                    AuditReportPage.editor(report, AuditReportTemplate.SUMMARY).outline()),
+                done)
             .show(report, FormData.empty());
   }
 

@@ -55,29 +55,30 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
             report.template().step().id(),
             "do");
     return new SectionEditor(
-        AuditUrls.of(report.view()).report(),
-        outline(report),
-        new SectionEditor.Open(
-            id,
-            section.template().name(),
-            section.template().hint(),
-            section.text(),
-            section.revision(),
-            savedBy,
-            report.canEdit(),
-            PassageView.of(section.listed())),
-        isAboutFindings(id) ? sources(report.view()) : List.of(),
-        Map.of(
-            "history",
-            base + "/history",
-            "findings",
-            base + "/learning",
-            "actions",
-            base + "/actions",
-            "upload",
-            base + step + "?manual=true"),
-        ChallengeList.atStep(
-            matter, report.view().review().review(), report.template().step().id()));
+            AuditUrls.of(report.view()).report(),
+            outline(report),
+            new SectionEditor.Open(
+                id,
+                section.template().name(),
+                section.template().hint(),
+                section.text(),
+                section.revision(),
+                savedBy,
+                report.canEdit(),
+                PassageView.of(section.listed())),
+            isAboutFindings(id) ? sources(report.view()) : List.of(),
+            Map.of(
+                "history",
+                base + "/history",
+                "findings",
+                base + "/learning",
+                "actions",
+                base + "/actions",
+                "upload",
+                base + step + "?manual=true"))
+        .with(
+            ChallengeList.atStep(
+                matter, report.view().review().review(), report.template().step().id()));
   }
 
   private static boolean isAboutFindings(String id) {
