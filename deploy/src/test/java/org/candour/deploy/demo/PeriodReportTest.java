@@ -220,7 +220,14 @@ class PeriodReportTest {
                 "periodreports/editor.vm",
                 PeriodEditorPage.of(own, "education", reports.authors(teacher, key, "education"))))
         .contains("Requested from Nina Calloway")
-        .doesNotContain("Request this section");
+        .doesNotContain("Request this section", "From the record");
+    PeriodReportView whole = reports.view(MK, key).orElseThrow();
+    assertThat(
+            fixture.render(
+                whole.caller(),
+                "periodreports/editor.vm",
+                PeriodEditorPage.of(whole, "voices", List.of())))
+        .contains("From the record", "name=\"quote\" value=\"brief\"", "All figures");
 
     done(write(teacher, key, "education", "Two heads joined.", 0));
     assertThat(casework.reports().tasks(teacher)).isEmpty();

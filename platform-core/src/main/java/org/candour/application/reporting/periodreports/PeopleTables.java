@@ -27,6 +27,12 @@ import org.candour.engine.validation.KnownEntry;
 /** Builds the tables that can describe people, and so follow the small-number rule. */
 record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
   private static final int MAX_THEMES = 10;
+  private static final String THEMES = "themes";
+
+  /** On a reader's screen, the headline of themes can name a harm that the paper withholds. */
+  static boolean isThemes(ReportTable table) {
+    return table.id().endsWith("--" + THEMES);
+  }
 
   /**
    * A review can have several themes, so there is no total. A rare type of harm is not even named.
@@ -38,7 +44,7 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
     }
     SmallNumbers rule = draft.smallNumbers(themes.values());
     TableDraft table =
-        table("themes", "Most common themes")
+        table(THEMES, "Most common themes")
             .columns("Theme", "Reviews")
             .note("Number of reviews with each theme. A review can have several.")
             .ifEmpty("There are no themes to show.");

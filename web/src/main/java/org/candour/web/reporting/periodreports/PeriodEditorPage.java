@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
+import org.candour.application.reporting.periodreports.QuotableFigure;
 import org.candour.domain.form.Option;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.sections.PassageView;
@@ -64,7 +65,24 @@ public record PeriodEditorPage(
             section.writtenBy().orElse(""),
             section.canWrite(),
             section.canWrite() ? List.of() : PassageView.of(section.printed(true))),
-        List.of(),
+        section.canWrite() ? sources(report, id) : List.of(),
         matter.isEmpty() ? Map.of() : Map.of("history", matter + "/history"));
+  }
+
+  /** Suggests the section's own figures or, if it has none, those of the summary. */
+  private static List<SectionEditor.Source> sources(PeriodReportView report, String id) {
+    List<QuotableFigure> figures = QuotableFigure.in(report);
+    String suggested = figures.stream().anyMatch(figure -> figure.section().equals(id)) ? id : "";
+    return figures.stream()
+        .map(
+            figure ->
+                new SectionEditor.Source(
+                    figure.id(),
+                    figure.title(),
+                    figure.source(),
+                    figure.text(),
+                    figure.text(),
+                    figure.section().equals(suggested)))
+        .toList();
   }
 }
