@@ -19,6 +19,7 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.periodreports.PeriodReportView;
+import org.candour.application.reporting.periodreports.QuotableFigure;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
@@ -92,7 +93,10 @@ class AnnualReportPaperTest {
             "Adults: reviews and learning",
             "[All agencies, 1, 0, 1, 2]",
             "On 31 March 2011, 1 action was overdue")
-        .doesNotContain("withheld", "fewer than", "Review 1", "OLD-");
+        .containsOnlyOnce(Measure.DECISIONS.definition())
+        .containsOnlyOnce(Measure.ACTIONS_COMPLETED.definition())
+        .contains("review: 1 decision.", "We considered ")
+        .doesNotContain("Bars[", "withheld", "fewer than", "Review 1", "OLD-");
   }
 
   @Test
@@ -111,10 +115,11 @@ class AnnualReportPaperTest {
             "Published April 2019",
             "Concerns were not shared.",
             "We concluded 1 review.",
-            "We intend to complete 1 action",
+            "On 31 March 2019, 1 action was in progress",
+            Measure.ACTIONS_OPEN.definition(),
             "[Agree a protocol., Maple, NHS Black Country Integrated Care Board, April 2019]");
     assertThat(paper(DUDLEY, 2019).toString())
-        .contains("We published 1 review this year")
+        .contains("We published 1 review this year", "We began the period with 1 open referral.")
         .doesNotContain("We concluded");
   }
 
@@ -242,6 +247,26 @@ class AnnualReportPaperTest {
             new Passage.Heading("Child safeguarding practice reviews"),
             new Passage.Words("We published 1 review."),
             new Passage.Chapter("Actions and results", true));
+  }
+
+  @Test
+  void the_editor_offers_figures_to_quote_but_no_ranking_of_themes() {
+    fixture.importPublished(
+        DUDLEY,
+        2,
+        "child-rapid-review",
+        "cspr",
+        LocalDate.of(2005, 5, 4),
+        ActionSummary.Status.REPORTED_DONE);
+    PeriodReportView report =
+        fixture.casework.periodReports().view(DUDLEY, key(DUDLEY, 2005)).orElseThrow();
+
+    assertThat(report.sections().toString()).contains("came up most often");
+    assertThat(QuotableFigure.in(report))
+        .extracting(QuotableFigure::text)
+        .contains("2 of 2 actions were completed.", "We published 2 reviews.")
+        .noneMatch(text -> text.contains("came up most often"));
+    assertThat(QuotableFigure.in(report)).extracting(QuotableFigure::id).doesNotHaveDuplicates();
   }
 
   private static void run(TenantUser unit, String scripts) {

@@ -16,19 +16,24 @@ final class ColumnWidths {
   /** The page width in characters, the unit of all these constants. */
   private static final int PAGE_WIDTH = 92;
 
-  private static final int REPORT_PAGE_WIDTH = 76;
+  private static final int REPORT_PAGE_WIDTH = 80;
   private static final int PADDING = 2;
   private static final int LONGEST_WORD = 14;
   private static final int MAX_TEXT_WEIGHT = 200;
+
+  /** A cell longer than this is a sentence, rather than a name. */
+  private static final int LONGEST_NAME = 64;
+
+  private static final int SENTENCE_WEIGHT = 3;
 
   private ColumnWidths() {}
 
   /** Returns the column widths as percentages of the page, from the left. */
   static List<Integer> of(Passage.Table table) {
-    return of(table, PAGE_WIDTH);
+    return of(table, PAGE_WIDTH, 1);
   }
 
-  private static List<Integer> of(Passage.Table table, int pageWidth) {
+  private static List<Integer> of(Passage.Table table, int pageWidth, int sentenceWeight) {
     int columns = table.heads().size();
     int[] least = new int[columns];
     int[] text = new int[columns];
@@ -39,6 +44,7 @@ final class ColumnWidths {
         text[i] = Math.max(text[i], Math.min(row.get(i).length() + 1, MAX_TEXT_WEIGHT));
       }
     }
+    Arrays.setAll(text, i -> text[i] > LONGEST_NAME ? text[i] * sentenceWeight : text[i]);
     int taken = Arrays.stream(least).sum();
     double each = Math.max(0.0, pageWidth - taken) / Arrays.stream(text).sum();
     return IntStream.range(0, columns)
@@ -50,7 +56,8 @@ final class ColumnWidths {
   /** Returns the widths in a report, which add up to 100. */
   static List<Integer> inReport(Passage.Table table) {
     List<Integer> widths =
-        new ArrayList<>(of(table, isDense(table) ? PAGE_WIDTH : REPORT_PAGE_WIDTH));
+        new ArrayList<>(
+            of(table, isDense(table) ? PAGE_WIDTH : REPORT_PAGE_WIDTH, SENTENCE_WEIGHT));
     int widest = Collections.max(widths);
     widths.set(
         widths.indexOf(widest), widest + 100 - widths.stream().mapToInt(Integer::intValue).sum());

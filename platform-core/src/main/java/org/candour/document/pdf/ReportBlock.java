@@ -9,13 +9,16 @@ import java.util.List;
  *
  * @param level the depth of its heading below the report's title, from 1
  * @param number such as "3. " for a numbered chapter, otherwise empty
- * @param keepWithNext whether it introduces the next block, and so must share its page
+ * @param keepWithNext whether it must share a page with the next block
  */
 public record ReportBlock(
     String id, Passage passage, int level, String number, boolean keepWithNext) {
   private static final int SHORT_TEXT = 1_200;
   private static final int SHORT_TABLE = 450;
   private static final int SHORT_LIST = 10;
+
+  /** The layout cost of about six lines. */
+  private static final int SHORTEST_LAST_PAGE = 1_500;
 
   static List<ReportBlock> of(List<Passage> all) {
     boolean numbered =
@@ -30,6 +33,7 @@ public record ReportBlock(
     int chapters = 0;
     int headingLevel = 1;
     int depth = 0;
+    int ending = endingStart(passages);
     for (int i = 0; i < passages.size(); i++) {
       Passage passage = passages.get(i);
       String number = "";
@@ -43,9 +47,21 @@ public record ReportBlock(
         level = headingLevel;
         depth = level;
       }
-      blocks.add(new ReportBlock("b" + i, passage, level, number, introducesNext(passages, i)));
+      boolean keep = introducesNext(passages, i) || (i >= ending && i + 1 < passages.size());
+      blocks.add(new ReportBlock("b" + i, passage, level, number, keep));
     }
     return blocks;
+  }
+
+  /** Finds the closing passages that stay together, so that the last page is not a line or two. */
+  private static int endingStart(List<Passage> passages) {
+    int start = passages.size();
+    while (start > 0
+        && isShort(passages.get(start - 1))
+        && PrintSize.of(passages.subList(start, passages.size())).cost() < SHORTEST_LAST_PAGE) {
+      start--;
+    }
+    return start;
   }
 
   private static boolean hasContent(Passage passage, boolean numbered) {
@@ -67,6 +83,11 @@ public record ReportBlock(
     }
     Passage passage = passages.get(index);
     Passage next = passages.get(index + 1);
+    if (passage instanceof Passage.Note
+        && index > 0
+        && passages.get(index - 1) instanceof Passage.Picture) {
+      return next instanceof Passage.Table && isShort(next);
+    }
     boolean caption =
         passage instanceof Passage.Words
             || passage instanceof Passage.RunIn
@@ -78,6 +99,8 @@ public record ReportBlock(
             || next instanceof Passage.Points;
     return passage instanceof Passage.Chapter
         || passage instanceof Passage.Heading
+        || (next instanceof Passage.Note
+            && (passage instanceof Passage.Picture || isShort(passage)))
         || (caption && figure && isShort(passage));
   }
 

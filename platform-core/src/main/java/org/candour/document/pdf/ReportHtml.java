@@ -104,6 +104,7 @@ final class ReportHtml {
       boolean shortChapter = isChapter(from) && from > 0 && !startsLongChapter(from);
       if (!blocks.get(last).keepWithNext() && !(shortChapter && chapterGoesOn)) {
         out.append("<div class=\"").append(blocks.get(last).isShort() ? "whole" : "long");
+        out.append(last + 1 == blocks.size() ? " last" : "");
         out.append(startsLongChapter(from) ? " opening\">" : "\">");
         blocks.subList(from, last + 1).forEach(this::block);
         out.append("</div>");

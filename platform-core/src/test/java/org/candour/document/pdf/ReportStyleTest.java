@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -125,6 +128,55 @@ class ReportStyleTest {
                           "What we found.",
                           "Check every adult"));
     }
+  }
+
+  @Tag("long")
+  @Test
+  void lastPageIsNeverBlankOrOneLine() throws IOException {
+    for (int paragraphs = 24; paragraphs < 31; paragraphs++) {
+      for (int lines = 1; lines <= 3; lines++) {
+        List<Passage> passages =
+            new ArrayList<>(Collections.nCopies(paragraphs, new Passage.Words("Agreed.")));
+        passages.add(0, new Passage.Words("Noted.\n".repeat(lines).strip()));
+        List<String> pages =
+            pages(
+                pdf(
+                    new GeneratedPaper("Report", "", passages)
+                        .styled(new ReportStyle("2026", "Footer", Optional.empty()))));
+
+        assertThat(pages.get(pages.size() - 1)).contains("Agreed. Agreed. Agreed.");
+      }
+    }
+  }
+
+  @Test
+  void noteStaysWithTheFigureThatItExplains() {
+    List<Passage> passages =
+        List.of(
+            new Passage.Words("We closed 2."),
+            new Passage.Note("Counted when closed."),
+            new Passage.Words("More. ".repeat(300)));
+
+    assertThat(ReportBlock.of(passages))
+        .extracting(ReportBlock::keepWithNext)
+        .containsExactly(true, false, false);
+  }
+
+  @Test
+  void sentencesGetMoreWidthThanLongNames() {
+    List<String> row =
+        List.of(
+            "Give GP surgeries a one-page guide on sharing information without consent.",
+            "Hornbeam",
+            "Bedfordshire, Luton and Milton Keynes Integrated Care Board",
+            "September 2026");
+
+    assertThat(
+            ColumnWidths.inReport(
+                    new Passage.Table(
+                        "Actions", List.of("Action", "From", "Owner", "Due"), List.of(row)))
+                .get(0))
+        .isGreaterThan(42);
   }
 
   private static void assertContents(String contents, List<String> pages) {

@@ -18,7 +18,6 @@ import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
 import org.candour.domain.body.Register;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 
 /** Charts each agency's overdue, open and completed actions. */
 record ActionChart(Register register, Figures figures) {
@@ -64,8 +63,7 @@ record ActionChart(Register register, Figures figures) {
         Optional.of(new StackedBars(legend, bars, StackedBars.Scale.COUNTS, "")),
         Stream.concat(Stream.of("Agency"), ActionGroups.LABELS.stream()).toList(),
         rows,
-        "Overdue: "
-            + Sentence.uncapitalise(Measure.ACTIONS_OVERDUE.definition())
+        Measure.ACTIONS_OVERDUE.definition()
             + " "
             + Measure.ACTIONS_COMPLETED.definition()
             + (imported ? " Imported actions have the status that they were imported with." : ""));

@@ -52,6 +52,7 @@ record BoardPaper(
       passages.addAll(chart.toPassages());
     }
     passages.add(new Passage.Heading("The year in figures"));
+    passages.add(new Passage.Note(BoardOverview.coverageOf(figures)));
     passages.add(
         new Passage.Table(
             "The year in figures",
@@ -64,7 +65,7 @@ record BoardPaper(
                             String.valueOf(total.count()),
                             total.measure().definition()))
                 .toList()));
-    passages.add(new Passage.Note(BoardOverview.coverageOf(figures)));
+
     String title = "Partnership overview";
     String year = figures.period().label();
     return new GeneratedPaper(
@@ -84,7 +85,9 @@ record BoardPaper(
     int measured = onTime + figures.count(Measure.LATE);
     if (measured > 0) {
       shown.add(
-          new Passage.KeyFigures.Figure(onTime + " of " + measured, "met the first time limit"));
+          new Passage.KeyFigures.Figure(
+              onTime + " of " + measured,
+              Plural.choose(measured, "referral", "referrals") + " considered on time"));
     }
     if (totals.stream().anyMatch(total -> total.measure() == Measure.REVIEWS_UNDER_WAY)) {
       shown.add(figure(Measure.REVIEWS_UNDER_WAY, "full review", "under way"));

@@ -51,8 +51,7 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
       return Chart.empty(TOPIC, "Hidden during your blind audit", Measure.HIDDEN_WHILE_BLIND);
     }
     List<CountedRow> underWay = figures.rows(Measure.REVIEWS_UNDER_WAY);
-    String definition =
-        "Under way: " + Sentence.uncapitalise(Measure.REVIEWS_UNDER_WAY.definition());
+    String definition = Measure.REVIEWS_UNDER_WAY.definition();
     if (figures.day().isBefore(today())) {
       return Chart.empty(
           TOPIC,

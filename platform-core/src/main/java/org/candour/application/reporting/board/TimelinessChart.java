@@ -51,7 +51,7 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
       return Chart.empty(
           topic,
           unmeasured == 0
-              ? "No referral met or missed its first time limit"
+              ? "No referral was due to be considered"
               : "A time limit is not set for these decisions",
           leftOut.strip());
     }
@@ -64,14 +64,11 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
         topic,
         figures.count(Measure.ON_TIME)
             + " of "
-            + Plural.count(measured.size(), "review")
-            + " met the first time limit",
+            + Plural.count(measured.size(), "referral")
+            + Plural.choose(measured.size(), " was", " were")
+            + " considered on time",
         measured,
-        Measure.ON_TIME.definition()
-            + " Late: "
-            + Sentence.uncapitalise(Measure.LATE.definition())
-            + leftOut
-            + people);
+        Measure.ON_TIME.definition() + " " + Measure.LATE.explanation() + leftOut + people);
   }
 
   /** Returns the chart with a table of totals, in place of a row for each review. */

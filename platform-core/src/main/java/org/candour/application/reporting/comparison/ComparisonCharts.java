@@ -37,10 +37,7 @@ record ComparisonCharts(Comparison comparison) {
   private record Column(
       String heading, String definition, Function<PartnershipFigures, String> cell) {
     static Column of(Measure measure) {
-      return new Column(
-          measure.label(),
-          measure.label() + ": " + Sentence.uncapitalise(measure.definition()),
-          each -> each.text(measure));
+      return new Column(measure.label(), measure.explanation(), each -> each.text(measure));
     }
 
     static Column daysTo(String point, Measure measure) {

@@ -15,11 +15,13 @@ public enum Measure {
   OPEN("Open", "Referrals that had been received and not closed by the end of the period."),
   DECISIONS(
       "Decisions", "A referral counts once, on the day of the latest decision on what follows it."),
-  ON_TIME("On time", "A referral is on time in the period in which it met its first time limit."),
-  LATE("Late", "Referrals whose first time limit passed in the period before the work was done."),
+  ON_TIME(
+      "On time",
+      "A referral is on time if its first stage, such as a rapid review, ended in the period and within its time limit."),
+  LATE("Late", "Referrals whose first stage ran past its time limit in the period."),
   REVIEWS_UNDER_WAY(
       "Reviews under way",
-      "Full reviews that had been decided on, and not signed off, published or ended by the end of the period."),
+      "A full review is under way from the decision to hold it until it is signed off, published or ended."),
   REVIEWS_CONCLUDED(
       "Reviews concluded",
       "A full review concludes when its report is signed off, so one that ended unfinished is not counted."),
@@ -50,12 +52,13 @@ public enum Measure {
       "Completed", "Actions count as completed on the day that their owner reported them done."),
   ACTIONS_OPEN(
       "Open, not overdue",
-      "Actions that were neither done nor past their due date at the end of the period."),
+      "An action is in progress if it was neither done nor past its due date at the end of the period."),
   ACTIONS_OVERDUE(
-      "Overdue", "Actions that were past their due date and not done at the end of the period."),
+      "Overdue",
+      "An action is overdue if it was past its due date and not done at the end of the period."),
   IMPACT_CHECKED(
       "Impact checked",
-      "Completed actions count by the latest check of their impact in the period.");
+      "An action checked in the period counts once, by its latest result, whenever it was completed.");
 
   /** Stands in for figures that would tell a scrutineer the outcome of a case in a blind sample. */
   public static final String HIDDEN_WHILE_BLIND =
@@ -119,6 +122,25 @@ public enum Measure {
 
   public String definition() {
     return definition;
+  }
+
+  /** Returns the definition for a note about several measures, labelled unless it names its own. */
+  public String explanation() {
+    return switch (this) {
+      case REFERRALS,
+          CLOSED,
+          DECISIONS,
+          ON_TIME,
+          REVIEWS_UNDER_WAY,
+          REVIEWS_CONCLUDED,
+          REVIEWS_PUBLISHED,
+          ACTIONS_COMPLETED,
+          ACTIONS_OPEN,
+          ACTIONS_OVERDUE,
+          IMPACT_CHECKED ->
+          definition;
+      default -> label + ": " + Sentence.uncapitalise(definition);
+    };
   }
 
   /** Whether a referral is counted only if it had a certain outcome. */

@@ -23,11 +23,15 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
   /** Lists the actions completed in the period, whenever their review took place. */
   ReportTable completed() {
     List<CountedRow> rows = figures.rows(Measure.ACTIONS_COMPLETED);
+    boolean partOfTotal =
+        draft.isPublic() && rows.size() < draft.figures.count(Measure.ACTIONS_COMPLETED);
     return list(
         table("action taken", "Actions completed", "Completed").defining(Measure.ACTIONS_COMPLETED),
         rows,
         row -> ReportPeriod.monthOf(row.day()),
-        "We completed " + Headlines.count(rows.size(), "action"));
+        "We completed "
+            + Headlines.count(rows.size(), "action")
+            + (partOfTotal ? " from this work" : ""));
   }
 
   ReportTable overdue() {
@@ -49,7 +53,9 @@ record ActionLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
         ActionLists::due,
         rows.isEmpty()
             ? "No actions were in progress"
-            : "We intend to complete " + Plural.count(rows.size(), "action") + " in progress");
+            : Headlines.onDay(draft.asAt())
+                + Headlines.were(rows.size(), "action")
+                + " in progress");
   }
 
   /** Lists the actions agreed in the previous period, or added since to the report on it. */

@@ -23,9 +23,12 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
 
   private GeneratedPaper build() {
     ReportOutline outline = ReportOutline.of(report);
-    List<Passage> passages = new ArrayList<>(report.summary());
+    // the chapters go first, so that the summary explains only what they do not
+    Definitions definitions = new Definitions();
+    List<Passage> chapters = definitions.withoutRepeats(chapters(outline));
+    List<Passage> passages = new ArrayList<>(definitions.withoutRepeats(report.summary()));
     outline.opening().forEach(section -> passages.addAll(section(section, "")));
-    List<Passage> chapters = chapters(outline);
+
     if (!report.isYearly()) {
       passages.add(0, new Passage.Note(coverage()));
     } else {

@@ -65,8 +65,8 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
             Measure.ON_TIME,
             onTime,
             onTime + timed.count(Measure.LATE),
-            "referral met its first time limit",
-            "referrals met their first time limit"),
+            "referral was considered on time",
+            "referrals were considered on time"),
         new Share(
             Measure.ACTIONS_COMPLETED,
             figures.count(Measure.ACTIONS_COMPLETED),

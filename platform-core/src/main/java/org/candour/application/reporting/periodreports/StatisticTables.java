@@ -42,8 +42,15 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .count("Open at the end", open)
             .defining(Measure.REFERRALS, Measure.CLOSED);
     people(received).ifPresent(table::note);
+    long carried =
+        Stream.concat(closed.stream(), open.stream())
+            .filter(row -> row.review().received().isBefore(draft.period.first()))
+            .count();
     return table.figures(
-        "We received "
+        (carried == 0
+                ? ""
+                : "We began the period with " + Plural.count(carried, "open referral") + ". ")
+            + "We received "
             + Headlines.count(received.size(), "referral")
             + (closed.isEmpty() ? "" : " and closed " + closed.size())
             + (open.isEmpty()
@@ -114,7 +121,13 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
       table.count("Within the limit", onTime).count("After the limit", late);
     }
     return table.chart(
-        "We met the first time limit for " + Headlines.share(onTime.size(), total, "referral"),
+        "We considered "
+            + Plural.count(onTime.size(), "referral")
+            + " on time, and "
+            + (late.isEmpty()
+                ? "none was"
+                : late.size() + Plural.choose(late.size(), " was", " were"))
+            + " late",
         Layout.SENTENCE);
   }
 

@@ -22,7 +22,8 @@ final class TablePassages {
       int last = passages.size() - 1;
       if (last < 0
           || !(passages.get(last) instanceof Passage.Note note)
-          || next instanceof Passage.Heading) {
+          || next instanceof Passage.Heading
+          || next instanceof Passage.Table) {
         passages.add(next);
       } else if (next instanceof Passage.Note more) {
         passages.set(last, new Passage.Note(note.text() + " " + more.text()));
@@ -52,7 +53,10 @@ final class TablePassages {
         (table.note() + (withheld ? " Numbers that could identify a person are withheld." : ""))
             .strip();
     if (!note.isEmpty()) {
-      passages.add(new Passage.Note(note));
+      // a list can end at the foot of a page, which would strand a note below it
+      boolean above =
+          table.kind() == ReportTable.Kind.LIST && table.layout() == ReportTable.Layout.STANDARD;
+      passages.add(above ? 1 : passages.size(), new Passage.Note(note));
     }
     return passages;
   }
@@ -89,13 +93,13 @@ final class TablePassages {
 
   private static Passage bars(ReportTable table) {
     List<List<String>> rows = table.rows();
-    if (rows.size() == 1) {
-      return new Passage.Words(String.join(": ", rows.get(0)) + ".");
+    List<List<String>> drawn = rows.stream().filter(cells -> !cells.get(1).equals("0")).toList();
+    if (drawn.size() == 1) {
+      return onlyBar(drawn.get(0), Sentence.uncapitalise(table.columns().get(1)));
     }
     return new Passage.Bars(
         table.title(),
-        rows.stream()
-            .filter(cells -> !cells.get(1).equals("0"))
+        drawn.stream()
             .map(
                 cells ->
                     new Passage.Bars.Bar(
@@ -104,6 +108,14 @@ final class TablePassages {
                         cells.get(1),
                         rows.indexOf(cells) < table.emphasised()))
             .toList());
+  }
+
+  private static Passage onlyBar(List<String> cells, String units) {
+    String unit = cells.get(1).equals("1") ? units.replaceFirst("s$", "") : units;
+    return new Passage.Words(
+        String.join(": ", cells)
+            + (ReportTable.number(cells.get(1)).isPresent() ? " " + unit : "")
+            + ".");
   }
 
   /** Lays out a line of {@link ReviewLists#published}. */
