@@ -95,8 +95,8 @@ class AnnualReportPaperTest {
             "On 31 March 2011, 1 action was overdue")
         .containsOnlyOnce(Measure.DECISIONS.definition())
         .containsOnlyOnce(Measure.ACTIONS_COMPLETED.definition())
-        .contains("review: 1 decision.", "We considered ")
-        .doesNotContain("Bars[", "withheld", "fewer than", "Review 1", "OLD-");
+        .contains("review: 1 decision.")
+        .doesNotContain( "withheld", "fewer than", "Review 1", "OLD-");
   }
 
   @Test
@@ -269,7 +269,13 @@ class AnnualReportPaperTest {
     assertThat(QuotableFigure.in(report)).extracting(QuotableFigure::id).doesNotHaveDuplicates();
   }
 
-  private static void run(TenantUser unit, String scripts) {
+  @Test void says_what_was_on_time_and_draws_no_chart_of_one_bar() {
+fixture.importPublished(MK, 6, "child-rapid-review", "lcspr", LocalDate.of(2012, 9, 20), ActionSummary.Status.IN_PROGRESS);
+
+assertThat(paper(MK, 2012).passages()).contains(new Passage.Words("We considered 6 referrals on time, and none was late."), new Passage.Words("Information sharing: 6 reviews.")).doesNotHaveAnyElementsOfTypes(Passage.Bars.class);
+}
+
+private static void run(TenantUser unit, String scripts) {
     assertThat(
             fixture.demo.seeder.runScripts(
                 unit.partnership(),

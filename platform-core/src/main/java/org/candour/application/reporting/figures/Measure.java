@@ -17,7 +17,7 @@ public enum Measure {
       "Decisions", "A referral counts once, on the day of the latest decision on what follows it."),
   ON_TIME(
       "On time",
-      "A referral is on time if its first stage, such as a rapid review, ended in the period and within its time limit."),
+      "A referral is on time if its first stage, which decides what follows, ended in the period and within its time limit."),
   LATE("Late", "Referrals whose first stage ran past its time limit in the period."),
   REVIEWS_UNDER_WAY(
       "Reviews under way",
