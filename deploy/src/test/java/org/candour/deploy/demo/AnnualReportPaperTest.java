@@ -96,7 +96,7 @@ class AnnualReportPaperTest {
         .containsOnlyOnce(Measure.DECISIONS.definition())
         .containsOnlyOnce(Measure.ACTIONS_COMPLETED.definition())
         .contains("review: 1 decision.")
-        .doesNotContain( "withheld", "fewer than", "Review 1", "OLD-");
+        .doesNotContain("withheld", "fewer than", "Review 1", "OLD-");
   }
 
   @Test
@@ -269,13 +269,24 @@ class AnnualReportPaperTest {
     assertThat(QuotableFigure.in(report)).extracting(QuotableFigure::id).doesNotHaveDuplicates();
   }
 
-  @Test void says_what_was_on_time_and_draws_no_chart_of_one_bar() {
-fixture.importPublished(MK, 6, "child-rapid-review", "lcspr", LocalDate.of(2012, 9, 20), ActionSummary.Status.IN_PROGRESS);
+  @Test
+  void says_what_was_on_time_and_draws_no_chart_of_one_bar() {
+    fixture.importPublished(
+        MK,
+        6,
+        "child-rapid-review",
+        "lcspr",
+        LocalDate.of(2012, 9, 20),
+        ActionSummary.Status.IN_PROGRESS);
 
-assertThat(paper(MK, 2012).passages()).contains(new Passage.Words("We considered 6 referrals on time, and none was late."), new Passage.Words("Information sharing: 6 reviews.")).doesNotHaveAnyElementsOfTypes(Passage.Bars.class);
-}
+    assertThat(paper(MK, 2012).passages())
+        .contains(
+            new Passage.Words("We considered 6 referrals on time, and none was late."),
+            new Passage.Words("Information sharing: 6 reviews."))
+        .doesNotHaveAnyElementsOfTypes(Passage.Bars.class);
+  }
 
-private static void run(TenantUser unit, String scripts) {
+  private static void run(TenantUser unit, String scripts) {
     assertThat(
             fixture.demo.seeder.runScripts(
                 unit.partnership(),
