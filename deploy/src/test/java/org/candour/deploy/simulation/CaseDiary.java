@@ -127,18 +127,20 @@ final class CaseDiary {
         .toList();
   }
 
-  /** The report is the last document that the review has to sign off. */
+  /** A review is signed off once it has had every sign-off that it needs, and none was refused. */
   private LocalDate signedOff(ReviewStatus review) {
-    return review.steps().stream()
-        .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
-        .filter(status -> signOffs(status).findAny().isPresent())
-        .reduce((earlier, later) -> later)
-        .filter(
-            status ->
-                signOffs(status)
-                    .anyMatch(ask -> ask.applies(status.outcome().orElse(""), Facts.none())))
-        .map(status -> finished(List.of(status)))
-        .orElse(TalliedReview.NEVER);
+    List<StepStatus> needed =
+        review.steps().stream()
+            .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
+            .filter(status -> signOffs(status).findAny().isPresent())
+            .toList();
+    boolean given =
+        needed.stream()
+            .allMatch(
+                status ->
+                    signOffs(status)
+                        .anyMatch(ask -> ask.applies(status.outcome().orElse(""), Facts.none())));
+    return given ? finished(needed) : TalliedReview.NEVER;
   }
 
   private static Stream<PathwayQuestion> signOffs(StepStatus status) {
