@@ -37,10 +37,7 @@ record ComparisonCharts(Comparison comparison) {
   private record Column(
       String heading, String definition, Function<PartnershipFigures, String> cell) {
     static Column of(Measure measure) {
-      return new Column(
-          measure.label(),
-          measure.label() + ": " + Sentence.uncapitalise(measure.definition()),
-          each -> each.text(measure));
+      return new Column(measure.label(), measure.explanation(), each -> each.text(measure));
     }
 
     static Column daysTo(String point, Measure measure) {
@@ -364,7 +361,9 @@ record ComparisonCharts(Comparison comparison) {
                         + Plural.choose(
                             all().size(),
                             "",
-                            ", out of " + comparison.total(Measure.ACTIONS_OVERDUE) + " in all"))
+                            ", out of "
+                                + comparison.total(Measure.ACTIONS_OVERDUE)
+                                + " overdue in all"))
             .orElse("No actions are overdue"),
         Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),
