@@ -8,6 +8,8 @@ import org.candour.deploy.launch.TestClock;
 
 /** The setup scripts for the partnerships in the crawl. */
 final class CrawlSetupScripts {
+  static final String DUDLEY_CHAIR = "robert-okafor";
+
   private CrawlSetupScripts() {}
 
   static SetupScript miltonKeynes() {

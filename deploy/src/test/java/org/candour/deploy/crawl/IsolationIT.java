@@ -176,7 +176,7 @@ class IsolationIT {
                     door,
                     browser,
                     "the chair",
-                    new DemoSignInClient.Person(partnership, "robert-okafor")));
+                    new DemoSignInClient.Person(partnership, CrawlSetupScripts.DUDLEY_CHAIR)));
     return TenantTestData.create(
             new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer, scrutinyAuthor), story)
         .withCurrentEtags()

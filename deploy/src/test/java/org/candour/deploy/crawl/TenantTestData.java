@@ -782,6 +782,13 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
                 + "-01', 'report-due': '"
                 + TestClock.today().plusMonths(1)
                 + "'}}");
+    if (cast.scrutineer().isEmpty()) {
+      post(
+          unit,
+          report + "/entries",
+          "{'do': 'request-section', 'section': 'scrutiny', 'author': '%s', 'due': '%s'}"
+              .formatted(CrawlSetupScripts.DUDLEY_CHAIR, TestClock.today().plusDays(7)));
+    }
     JsonNode sections = get(unit, report).path("sections");
     sections
         .valueStream()
