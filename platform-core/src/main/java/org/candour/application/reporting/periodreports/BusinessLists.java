@@ -1,5 +1,6 @@
 package org.candour.application.reporting.periodreports;
 
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -178,7 +179,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
   ReportTable audits() {
     TableDraft table = table("audits", "Audits").columns("Audit", "Progress and findings");
     for (ReviewSummary row : draft.figures.records()) {
-      Optional<LocalDate> completed = row.published().or(row::ended);
+      Optional<LocalDate> completed = row.published().or(() -> submitted(row)).or(row::ended);
       if (row.imported()
           || !row.concept().contains(AUDIT)
           || completed.filter(draft.period.first()::isAfter).isPresent()) {
@@ -203,7 +204,13 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
         table, "We worked on " + Plural.count(table.size(), "audit"), "No audits were recorded.");
   }
 
-  private ReportTable list(TableDraft table, String headline, String ifNone) {
+  /** A scrutineer's audit is complete once it is submitted, however long the board takes to answer. */
+private Optional<LocalDate> submitted(ReviewSummary row) {
+if (row.imported() || !row.concept().contains(AUDIT)) { return Optional.empty(); }
+return draft.load(row).journal().entries().stream().filter(entry -> entry.event() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted).map(entry -> entry.metadata().happened().day()).filter(day -> !day.isAfter(draft.asAt())).findFirst();
+}
+
+private ReportTable list(TableDraft table, String headline, String ifNone) {
     if (table.size() == 0) {
       draft.gap(section, ifNone);
     }
