@@ -128,7 +128,12 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
                         row.review().reference(),
                         row.review()
                                 .position()
-                                .map(ReviewSummary.Position::phase).filter(phase -> !phase.equals(row.review().typeName())).orElse(row.review().position().isPresent() ? FIRST_PHASE : row.review().typeName())
+                                .map(ReviewSummary.Position::phase)
+                                .filter(phase -> !phase.equals(row.review().typeName()))
+                                .orElse(
+                                    row.review().position().isPresent()
+                                        ? FIRST_PHASE
+                                        : row.review().typeName())
                             + row.review().originNote(),
                         String.format(Locale.UK, "%.1f", months(row.day(), today())),
                         target(row.review()).map(LondonTime::format).orElse("Not set")))

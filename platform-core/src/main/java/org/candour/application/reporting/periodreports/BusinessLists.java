@@ -1,6 +1,5 @@
 package org.candour.application.reporting.periodreports;
 
-import org.candour.domain.journal.ScrutinyAuditEvent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
@@ -204,13 +204,21 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
         table, "We worked on " + Plural.count(table.size(), "audit"), "No audits were recorded.");
   }
 
-  /** A scrutineer's audit is complete once it is submitted, however long the board takes to answer. */
-private Optional<LocalDate> submitted(ReviewSummary row) {
-if (row.imported() || !row.concept().contains(AUDIT)) { return Optional.empty(); }
-return draft.load(row).journal().entries().stream().filter(entry -> entry.event() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted).map(entry -> entry.metadata().happened().day()).filter(day -> !day.isAfter(draft.asAt())).findFirst();
-}
+  /**
+   * A scrutineer's audit is complete once it is submitted, however long the board takes to answer.
+   */
+  private Optional<LocalDate> submitted(ReviewSummary row) {
+    if (row.imported() || !row.concept().contains(AUDIT)) {
+      return Optional.empty();
+    }
+    return draft.load(row).journal().entries().stream()
+        .filter(entry -> entry.event() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted)
+        .map(entry -> entry.metadata().happened().day())
+        .filter(day -> !day.isAfter(draft.asAt()))
+        .findFirst();
+  }
 
-private ReportTable list(TableDraft table, String headline, String ifNone) {
+  private ReportTable list(TableDraft table, String headline, String ifNone) {
     if (table.size() == 0) {
       draft.gap(section, ifNone);
     }
