@@ -1912,6 +1912,7 @@ components:
       properties:
         reference: { description: Present for a matter. }
         duty: { description: Present for a recurring task. }
+        item: { description: Present for an item passed to the group. Its content is in the body's upcoming business. }
     StartableBusiness:
       x-record: org.candour.api.work.business.GroupsResponse$Startable
       properties:

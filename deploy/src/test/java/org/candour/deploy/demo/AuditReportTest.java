@@ -105,6 +105,9 @@ class AuditReportTest {
         .contains("Learning event", "at least one finding", "no actions", "Answer this section");
     assertThat(versions(DUDLEY, NEGLECT)).isEmpty();
     find(DUDLEY, NEGLECT, "Patterns were seen late.", false);
+    assertThat(text(DUDLEY, NEGLECT))
+        .contains("area to improve")
+        .doesNotContain("examples of good practice");
     assertThat(state(DUDLEY, NEGLECT, ACKNOWLEDGED)).isEqualTo(StepStatus.State.NOT_ASKED);
     find(DUDLEY, NEGLECT, "Mentors listened.", true);
     doStep(DUDLEY, NEGLECT, "learning-event");

@@ -37,6 +37,7 @@ import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.business.ItemContent;
 import org.candour.application.meetings.business.UpcomingBusiness;
+import org.candour.application.work.business.OpenItem;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
@@ -227,6 +228,8 @@ class GroupWorkTest {
     finding(reference, "An afterthought.");
 
     UpcomingBusiness.Line line = item(member, "implementation-sub-group", reference);
+    assertThat(openWork(member, "implementation-sub-group")).contains(line.item());
+    assertThat(openWork(member, "training-sub-group")).isEmpty();
     assertThat(line.meeting()).isEmpty();
     assertThat(line.content().toString())
         .contains("Handovers were rushed.", "Share sooner.", "may identify a person")
@@ -381,6 +384,12 @@ class GroupWorkTest {
   private static List<String> tasks(TenantUser user) {
     return casework.lists().work(user, true, 1).due().rows().stream()
         .map(ListRows.WorkRow::stepName)
+        .toList();
+  }
+
+  private static List<String> openWork(TenantUser reader, String group) {
+    return casework.openBusiness().records(reader, group).orElseThrow().work().items().stream()
+        .map(OpenItem::id)
         .toList();
   }
 }

@@ -66,7 +66,7 @@ class OpenBusinessTest {
     assertThat(escalated.detail()).contains("Assurance risk, score", "From the Assurance Group");
     assertThat(escalated.decidedOn()).isPresent();
     assertThat(item(MANAGER, "assurance", "Police and council").detail())
-        .endsWith(" to review and score the risk");
+        .endsWith("The Assurance Group to review and score the risk");
     assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotHaveDuplicates();
   }
 
@@ -124,6 +124,7 @@ class OpenBusinessTest {
         .rebuild(MANAGER.partnership());
     OpenItem task = item(MANAGER, "review-group", "Review Group highlight report");
     assertThat(task.kind()).isEqualTo(OpenItem.Kind.RECURRING_TASK);
+    assertThat(task.detail()).endsWith("With the Review Group");
 
     DemoScriptRunner.requireSuccess(
         demo.casework
@@ -140,7 +141,8 @@ class OpenBusinessTest {
 
     assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotContain(task.id());
     OpenItem report = item(MANAGER, "review-group", "This quarter");
-    assertThat(report.detail()).containsPattern("0 of \\d+ sections written");
+    assertThat(report.detail())
+        .containsPattern("0 of \\d+ sections written. With the Review Group");
     assertThat(report.due()).isEqualTo(task.due());
   }
 

@@ -53,6 +53,8 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.reports.ReportTask;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.web.cases.TaskLinks;
+import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.reporting.periodreports.PeriodEditorPage;
 import org.candour.web.reporting.periodreports.PeriodReportPage;
 import org.candour.web.reporting.periodreports.ReportListPage;
@@ -201,6 +203,9 @@ class PeriodReportTest {
         .extracting(ReportTask::name)
         .containsExactly("Write the report section “How education is represented”");
     PeriodReportView own = view(teacher, key);
+    CaseView matter = casework.cases().view(teacher, own.reference().orElseThrow()).orElseThrow();
+    assertThat(new TaskLinks(matter).url(matter.tasks().get(0).task()))
+        .endsWith("&section=education");
     assertThat(own.sections())
         .extracting(PeriodReportView.Section::id)
         .containsExactly("education");
@@ -626,6 +631,26 @@ class PeriodReportTest {
   private static ReportKey start(TenantUser unit, String type, String period) {
     String reference = done(open(unit, type, YearMonth.parse(period).atDay(1))).reference();
     return reports.keyOf(unit, reference).orElseThrow();
+  }
+
+  @Test
+  void the_editor_opens_at_the_readers_own_section_and_folds_its_optional_gaps() {
+    ReportKey key = start(MK, "annual-safeguarding-report", "2009-04");
+    TenantUser member = user("mk-together", "leon-baptiste");
+    PeriodReportView report = view(member, key);
+    String first = PeriodEditorPage.firstSection(report, ChallengeList.NONE);
+    assertThat(report.section(first).orElseThrow().canWrite()).isTrue();
+    assertThat(
+            fixture.render(
+                report.caller(),
+                "periodreports/editor.vm",
+                PeriodEditorPage.of(report, first, List.of())))
+        .containsOnlyOnce("You can send without")
+        .containsPattern("without these \\d+ items</span></summary>");
+
+    done(request(key, member, TODAY.plusDays(9)));
+    assertThat(PeriodEditorPage.firstSection(view(member, key), ChallengeList.NONE))
+        .isEqualTo("education");
   }
 
   private static Outcome<PeriodReportView> request(

@@ -88,6 +88,14 @@ public record BodyView(
         .toList();
   }
 
+  /** Returns the references of the matters that will meet a duty once they are finished. */
+  public List<String> workUnderWay(String duty) {
+    return work.getOrDefault(duty, List.of()).stream()
+        .filter(DutyWork::underWay)
+        .flatMap(matter -> matter.reference().stream())
+        .toList();
+  }
+
   /** Says what a client of a released API version left out of a completion. */
   public static List<String> gaps(JournalEntry entry) {
     return entry.verdict().marks().stream()

@@ -3,6 +3,7 @@ package org.candour.engine.meetings;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Facts;
@@ -38,6 +39,8 @@ record DutyValidator(
     Proposal proposal,
     ValidationResult result) {
 
+  private static final int FEWEST_WORDS = 3;
+  private static final Pattern WORD = Pattern.compile("\\p{L}{2,}|\\d+");
   private static final Field NOTE =
       new Field(DutyDone.NOTE, "Evidence", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
@@ -67,10 +70,19 @@ record DutyValidator(
 
   /** Work that is done in the service meets its duty without this entry. */
   private void requireEvidence(DutyDone dutyDone, RecurringDuty duty) {
-    if (BusinessEvent.text(dutyDone, DutyDone.NOTE).isBlank()) {
+    String note = BusinessEvent.text(dutyDone, DutyDone.NOTE);
+    if (note.isBlank()) {
       result.addStrictRefusal(
           Reason.input(DutyDone.NOTE, "Enter what was done and where the evidence can be found."),
           "Recorded without evidence.");
+    } else if (WORD.matcher(note).results().count() < FEWEST_WORDS) {
+      result.addStrictRefusal(
+          Reason.input(
+              DutyDone.NOTE,
+              "Enter at least "
+                  + FEWEST_WORDS
+                  + " words on what was done and where the evidence can be found."),
+          "Recorded with too little evidence.");
     }
     if (duty.opens().isPresent() && proposal.basis() != EntryBasis.REPORT) {
       result.addStrictRefusal(

@@ -63,7 +63,7 @@ public record ReportTask(
     String reference = assessment.reference().orElse("");
     List<ReportTask> tasks = new ArrayList<>();
     for (PeriodReportTemplate.Section section : report.get().template().sections()) {
-      String name = "“" + section.name() + "”";
+      String name = quoted(section);
       report
           .get()
           .outstanding(section.id())
@@ -79,6 +79,18 @@ public record ReportTask(
           .ifPresent(tasks::add);
     }
     return List.copyOf(tasks);
+  }
+
+  /** Returns the id of the section that a task of this name asks for. */
+  public static Optional<String> sectionOf(String taskName, PeriodReportTemplate template) {
+    return template.sections().stream()
+        .filter(section -> taskName.endsWith(quoted(section)))
+        .map(PeriodReportTemplate.Section::id)
+        .findFirst();
+  }
+
+  private static String quoted(PeriodReportTemplate.Section section) {
+    return "“" + section.name() + "”";
   }
 
   /** Returns a person's tasks on the releases of a review. Does not check access. */

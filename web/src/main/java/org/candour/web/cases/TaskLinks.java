@@ -4,10 +4,12 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.reports.ReportTask;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
@@ -21,8 +23,8 @@ public record TaskLinks(CaseView view) {
     return switch (task.kind()) {
       case RECHECK -> base + "/steps#again";
       case CONFIRM_DETAILS -> base + detailsPath(task);
-      case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION ->
-          ReviewUrls.report(base, task.review());
+      case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT -> ReviewUrls.report(base, task.review());
+      case WRITE_SECTION -> sectionUrl(task);
       case ANSWER_REQUEST -> base + "/reviewer";
       case ANSWER_CHALLENGE -> base + "#challenge";
       case RELEASE -> base + "/publication";
@@ -45,6 +47,18 @@ public record TaskLinks(CaseView view) {
           requestUrl(task.review(), status(task)).orElseGet(() -> form(task, "do"));
       case DO, APPROVE -> stepUrl(base, task);
     };
+  }
+
+  private String sectionUrl(Task task) {
+    return Urls.of("p", view.caller().user().partnership().value(), "reports")
+        + "?reference="
+        + Urls.encode(view.reference())
+        + view.assessment()
+            .matter()
+            .flatMap(matter -> PeriodReportTemplate.of(matter.type()))
+            .flatMap(template -> ReportTask.sectionOf(task.name(), template))
+            .map(section -> "&section=" + Urls.encode(section))
+            .orElse("");
   }
 
   private String stepUrl(String base, Task task) {

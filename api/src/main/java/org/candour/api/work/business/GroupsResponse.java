@@ -40,10 +40,11 @@ public record GroupsResponse(List<Group> groups, List<Startable> canAdd) impleme
     }
   }
 
-  /** An open matter, which has a reference, or a recurring task, which has a duty. */
+  /** An open matter, a recurring task or an item passed to the group. */
   public record Item(
       Optional<String> reference,
       Optional<String> duty,
+      Optional<String> item,
       String title,
       String detail,
       Optional<LocalDate> due,
@@ -51,9 +52,11 @@ public record GroupsResponse(List<Group> groups, List<Startable> canAdd) impleme
       Optional<LocalDate> toDecideOn) {
     static Item of(OpenItem item) {
       boolean recurring = item.kind() == OpenItem.Kind.RECURRING_TASK;
+      boolean passed = item.kind() == OpenItem.Kind.PASSED_ITEM;
       return new Item(
-          Optional.of(item.id()).filter(id -> !recurring),
+          Optional.of(item.id()).filter(id -> !recurring && !passed),
           Optional.of(item.id()).filter(id -> recurring),
+          Optional.of(item.id()).filter(id -> passed),
           item.title(),
           item.detail(),
           item.due().map(due -> LondonTime.lastDay(due.before())),

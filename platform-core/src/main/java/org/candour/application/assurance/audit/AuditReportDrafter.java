@@ -146,20 +146,19 @@ final class AuditReportDrafter {
   }
 
   private List<Passage> summary() {
-    return List.of(
-        new Passage.Lead(results.purpose()),
-        new Passage.KeyFigures(
-            List.of(
-                results.returned(),
-                figure(findings(false).size(), "area to improve", "areas to improve"),
-                figure(
-                    findings(true).size(),
-                    "example of good practice",
-                    "examples of good practice"))));
+    List<Passage.KeyFigures.Figure> figures = new ArrayList<>(List.of(results.returned()));
+    figure(findings(false).size(), "area to improve", "areas to improve").ifPresent(figures::add);
+    figure(findings(true).size(), "example of good practice", "examples of good practice")
+        .ifPresent(figures::add);
+    return List.of(new Passage.Lead(results.purpose()), new Passage.KeyFigures(figures));
   }
 
-  private static Passage.KeyFigures.Figure figure(int count, String one, String several) {
-    return new Passage.KeyFigures.Figure(Integer.toString(count), count == 1 ? one : several);
+  /** Empty for none, because "0 areas to improve" would read as a verdict. */
+  private static Optional<Passage.KeyFigures.Figure> figure(int count, String one, String several) {
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Passage.KeyFigures.Figure(Integer.toString(count), count == 1 ? one : several));
   }
 
   private List<Passage> findings(boolean good) {

@@ -51,11 +51,7 @@ public record UpcomingBusiness(
     String body = rules.body().id();
     BusinessViewBuilder views = new BusinessViewBuilder(request);
     boolean reads = views.reads(body);
-    BusinessAgenda agenda =
-        new BusinessAgenda(
-            body,
-            request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
-            request.data().history());
+    BusinessAgenda agenda = agenda(request, body);
     List<BusinessItem> items =
         agenda.all().stream()
             .filter(
@@ -86,6 +82,13 @@ public record UpcomingBusiness(
         lines,
         !request.caller().closed()
             && MeetingRecorders.canRaiseItems(request.person(), views.authority()));
+  }
+
+  static BusinessAgenda agenda(RequestContext request, String body) {
+    return new BusinessAgenda(
+        body,
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
+        request.data().history());
   }
 
   private static Line line(

@@ -135,6 +135,13 @@ record BusinessOwners(Framework framework, Authority authority, Map<String, Stri
             .toList();
   }
 
+  /** A body's work is named as its own, although the business unit gets the reminders. */
+  String nameOf(Owner party) {
+    return party instanceof Owner.OfBody
+        ? party.displayText()
+        : nameOf(TaskOwner.of(party), Optional.of(party));
+  }
+
   /** Names the one person who has a task, or their role if there are several or none. */
   String nameOf(TaskOwner owner, Optional<Owner> role) {
     List<PersonId> people =

@@ -8,9 +8,9 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.domain.time.LondonTime;
 
 /**
- * An open matter, or a recurring task that is now due.
+ * An open matter, an item passed to a body, or a recurring task that is now due.
  *
- * @param id the matter's reference, or the id of the recurring task
+ * @param id the matter's reference, or the id of the item or recurring task
  * @param detail its kind, its next step and who owns that
  * @param decidedOn the day of the meeting that is booked to decide it
  */
@@ -35,6 +35,7 @@ public record OpenItem(
   public enum Kind {
     MATTER,
     REPORT,
+    PASSED_ITEM,
     RECURRING_TASK
   }
 

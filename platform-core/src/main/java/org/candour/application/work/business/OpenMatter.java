@@ -213,8 +213,18 @@ record OpenMatter(
   }
 
   private String ownerOf(Task task) {
-    return owners.nameOf(
-        task.owner(), nextStep().flatMap(step -> step.takenBy(visible.assessment().facts())));
+    Optional<Owner> party = nextStep().flatMap(step -> step.takenBy(visible.assessment().facts()));
+    // Booking a body's meeting or chasing its returns really is the business unit's work.
+    boolean isStepItself =
+        switch (task.kind()) {
+          case DO, APPROVE, PREPARE_REPORT, DECIDE_AT_MEETING -> true;
+          default -> false;
+        };
+    return party
+        .filter(owner -> isStepItself && task.owner().isBusinessUnit())
+        .filter(Owner.OfBody.class::isInstance)
+        .map(owners::nameOf)
+        .orElseGet(() -> owners.nameOf(task.owner(), party));
   }
 
   private Optional<OpenItem.Due> firstActionDue() {

@@ -15,6 +15,7 @@ import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.application.meetings.business.PassedItem;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
@@ -22,9 +23,8 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingRecorders;
-import org.candour.engine.tasks.TaskOwner;
 
-/** Sorts the open matters and the recurring tasks that are due into groups. */
+/** Sorts the open matters, the passed items and the recurring tasks that are due into groups. */
 record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
 
   List<GroupWork> groups() {
@@ -56,6 +56,7 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
       Optional<OpenItem.Due> due = earliest(recurring.stream().filter(matter::carriesOut));
       items.computeIfAbsent(matter.group(), group -> new ArrayList<>()).add(matter.item(due));
     }
+    items.forEach((group, rows) -> rows.addAll(passedTo(group)));
     List<DueRow> notStarted =
         recurring.stream()
             .filter(
@@ -114,6 +115,26 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
         .map(before -> OpenItem.Due.of(before, false, request));
   }
 
+  private List<OpenItem> passedTo(BusinessGroup group) {
+    return group.isBody()
+        ? PassedItem.waitingFor(request, group.id()).stream().map(OpenWorkQuery::item).toList()
+        : List.of();
+  }
+
+  private static OpenItem item(PassedItem passed) {
+    return new OpenItem(
+        OpenItem.Kind.PASSED_ITEM,
+        passed.id(),
+        passed.title() + passed.reference().map(": "::concat).orElse(""),
+        "Passed to this group. "
+            + passed
+                .startsAt()
+                .map(start -> "On the agenda for " + LondonTime.format(start.day()))
+                .orElse("Waiting for a meeting to be booked"),
+        Optional.empty(),
+        Optional.empty());
+  }
+
   private OpenItem item(RecurringDuty duty, OpenItem.Due due) {
     return new OpenItem(
         OpenItem.Kind.RECURRING_TASK,
@@ -123,8 +144,7 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
             .filter(type -> !type.steps().isEmpty())
             .map(ReviewType::name)
             .orElse(duty.name()),
-        "Recurring task. With "
-            + owners.nameOf(TaskOwner.of(duty.owner()), Optional.of(duty.owner())),
+        "Recurring task. With " + owners.nameOf(duty.owner()),
         Optional.of(due),
         Optional.empty());
   }

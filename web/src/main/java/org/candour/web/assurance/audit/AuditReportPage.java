@@ -1,6 +1,7 @@
 package org.candour.web.assurance.audit;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.assurance.audit.AuditReport;
@@ -12,6 +13,7 @@ import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.web.assurance.learning.LearningUrls;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
@@ -54,6 +56,23 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
             "steps",
             report.template().step().id(),
             "do");
+    Map<String, String> destinations =
+        new HashMap<>(
+            Map.of(
+                "history",
+                base + "/history",
+                "findings",
+                base + "/learning",
+                "actions",
+                base + "/actions",
+                "upload",
+                base + step + "?manual=true"));
+    if (isAboutFindings(id)) {
+      destinations.put(
+          "add-finding",
+          LearningUrls.findingForAuditReport(
+              matter.caller(), matter.reference(), report.view().review().review()));
+    }
     return new SectionEditor(
         AuditUrls.of(report.view()).report(),
         outline(report),
@@ -67,15 +86,7 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
             report.canEdit(),
             PassageView.of(section.listed())),
         isAboutFindings(id) ? sources(report.view()) : List.of(),
-        Map.of(
-            "history",
-            base + "/history",
-            "findings",
-            base + "/learning",
-            "actions",
-            base + "/actions",
-            "upload",
-            base + step + "?manual=true"),
+        destinations,
         ChallengeList.atStep(
             matter, report.view().review().review(), report.template().step().id()));
   }

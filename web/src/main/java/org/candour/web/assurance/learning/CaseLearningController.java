@@ -92,7 +92,9 @@ public class CaseLearningController extends AbstractController {
                 learningService.execute(user(), reference, route.command().apply(data), options),
             after ->
                 after.links().isEmpty()
-                    ? PageResponses.redirectTo(tabUrl(after), route.done())
+                    ? PageResponses.redirectTo(
+                        target(after).map(target -> target.urlAfter(data)).orElse(tabUrl(after)),
+                        route.done())
                     : showLinks(after));
   }
 
@@ -100,11 +102,15 @@ public class CaseLearningController extends AbstractController {
     return learningService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
-  private Optional<LearningRoute> route(CaseLearning learning) {
+  private Optional<LearningTarget> target(CaseLearning learning) {
     return learning
         .review(review)
         .filter(CaseLearning.OfReview::canRecord)
-        .map(found -> new LearningTarget(learning, found, name, item))
+        .map(found -> new LearningTarget(learning, found, name, item));
+  }
+
+  private Optional<LearningRoute> route(CaseLearning learning) {
+    return target(learning)
         .flatMap(
             target ->
                 LearningRoute.find(target, learningService, email.isEnabled(target.caller())));

@@ -11,6 +11,7 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.learning.ReviewFinding;
@@ -31,6 +32,10 @@ import org.candour.web.common.form.FormView;
 record FindingForm(
     LearningTarget target, Optional<ReviewFinding> existing, LearningService service) {
   static final String NAME = "finding";
+
+  /** The same form, opened from an audit's report. */
+  static final String FROM_REPORT = "report-finding";
+
   private static final String COMPARED = "compared";
   private static final Control<String> TEXT =
       Control.text(LearningEvent.FINDING).required("Enter the finding");
@@ -72,6 +77,13 @@ record FindingForm(
         this::command,
         FlashMessage.FINDING_RECORDED,
         this::nextStage);
+  }
+
+  /** Returns the section of an audit's report that lists such a finding. */
+  static String reportSection(FormData data) {
+    return data.is(GOOD_PRACTICE.name(), "good")
+        ? AuditReportTemplate.GOOD_PRACTICE
+        : AuditReportTemplate.FINDINGS;
   }
 
   private static FormData stored(ReviewFinding finding) {

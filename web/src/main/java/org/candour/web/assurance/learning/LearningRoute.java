@@ -42,7 +42,8 @@ record LearningRoute(
     Optional<CourseForms> course =
         target.review().course().map(view -> new CourseForms(target, view));
     return switch (target.formName()) {
-      case FindingForm.NAME -> FindingForm.find(target, service).map(FindingForm::route);
+      case FindingForm.NAME, FindingForm.FROM_REPORT ->
+          FindingForm.find(target, service).map(FindingForm::route);
       case RecommendationThemesForm.NAME ->
           RecommendationThemesForm.find(target, service).map(RecommendationThemesForm::route);
       case EventForms.ARRANGE ->

@@ -7,8 +7,10 @@ import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.FormData;
 
 /**
  * What the URL of a learning form names: a form, and what it edits.
@@ -30,8 +32,28 @@ public record LearningTarget(
     return LearningUrls.participantImport(caller(), learning.caseView().reference(), review.id());
   }
 
-  public String tabUrl() {
-    return LearningUrls.tab(caller(), learning.caseView().reference());
+  public boolean isFromReport() {
+    return formName.equals(FindingForm.FROM_REPORT)
+        && learning
+            .caseView()
+            .assessment()
+            .matter()
+            .flatMap(matter -> AuditReportTemplate.of(matter.type()))
+            .isPresent();
+  }
+
+  public String backUrl() {
+    return urlAfter(FormData.empty());
+  }
+
+  /** Returns the page that shows what the form has saved. */
+  String urlAfter(FormData data) {
+    String reference = learning.caseView().reference();
+    return isFromReport()
+        ? CaseHeader.url(caller(), reference)
+            + "/audit/report/sections/"
+            + FindingForm.reportSection(data)
+        : LearningUrls.tab(caller(), reference);
   }
 
   Caller caller() {

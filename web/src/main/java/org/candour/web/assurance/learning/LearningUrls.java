@@ -45,6 +45,11 @@ public final class LearningUrls {
         + (item.isEmpty() ? "" : "&item=" + Urls.encode(item));
   }
 
+  /** Returns the form for a new finding that leads back to the audit's report. */
+  public static String findingForAuditReport(Caller caller, String reference, String review) {
+    return form(caller, reference, review, FindingForm.FROM_REPORT, "");
+  }
+
   static String participantImport(Caller caller, String reference, String review) {
     return CaseHeader.url(caller, reference) + Urls.of("reviews", review, "participants", "import");
   }

@@ -92,9 +92,7 @@ public class CaseController extends AbstractController {
         .map(
             matter ->
                 MatterPage.of(
-                    matter,
-                    view.caller(),
-                    matterService.openableCases(view.caller().user(), matter)));
+                    matter, view, matterService.openableCases(view.caller().user(), matter)));
   }
 
   /** An agency contact whose only request this is gets no menu. */

@@ -3,6 +3,7 @@ package org.candour.web.cases.overview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
@@ -13,6 +14,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -48,7 +50,8 @@ public record MatterPage(
   /** One scoring, with the answer to each factor. */
   public record Score(int value, String direction, String day, List<String> answers) {}
 
-  static MatterPage of(MatterView matter, Caller caller, Set<String> openableCases) {
+  static MatterPage of(MatterView matter, CaseView view, Set<String> openableCases) {
+    Caller caller = view.caller();
     MatterType type = matter.type().matter().orElseThrow();
     List<Field> factors =
         type.score().stream()
@@ -71,12 +74,25 @@ public record MatterPage(
             Urls.of("p", caller.user().partnership().value(), "business", matter.type().id())),
         matter.answers().stream()
             .filter(answer -> !type.score().contains(answer.field().id()))
+            .filter(answer -> !isChallenge(answer, view))
             .map(answer -> detail(answer, caller, openableCases))
             .toList(),
         factors.stream().map(Field::label).toList(),
         scores,
         CaseHeader.periodReportUrl(caller, matter),
         type.audit().isPresent());
+  }
+
+  /** A challenge has its own card, which also gives the response. */
+  private static boolean isChallenge(MatterView.Answer answer, CaseView view) {
+    return answer.value().open() instanceof Value.Text
+        && view.challenges().stream()
+            .map(VisibleChallenge::challenge)
+            .filter(challenge -> !challenge.isNote())
+            .flatMap(
+                challenge ->
+                    Stream.ofNullable(challenge.entry().event().answers().get(answer.field().id())))
+            .anyMatch(value -> value.open().equals(answer.value().open()));
   }
 
   private static Detail detail(MatterView.Answer answer, Caller caller, Set<String> openable) {

@@ -150,6 +150,14 @@ public record SectionEditor(
     return isChallengedAsAWhole() || outline.stream().anyMatch(entry -> !entry.gaps().isEmpty());
   }
 
+  /** Counts the gaps that stop the report from being sent, or those that do not. */
+  public long countGaps(boolean blocking) {
+    return outline.stream()
+        .flatMap(entry -> entry.gaps().stream())
+        .filter(gap -> gap.blocking() == blocking)
+        .count();
+  }
+
   public boolean hasOtherGap() {
     return nextGap().isPresent();
   }

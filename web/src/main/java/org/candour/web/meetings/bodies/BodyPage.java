@@ -41,7 +41,7 @@ public record BodyPage(
     String raise) {
 
   /** An item that the body has yet to take. The link is empty if the user cannot open it. */
-  public record Upcoming(Link item, String when, List<ItemContent> content) {}
+  public record Upcoming(String id, Link item, String when, List<ItemContent> content) {}
 
   /**
    * A standing agenda item.
@@ -80,6 +80,7 @@ public record BodyPage(
             ? meetingsUrl + Urls.of(line.meeting().get(), "business", line.item())
             : "";
     return new Upcoming(
+        line.item(),
         Link.to(title, href),
         line.startsAt().map(EventTime::displayText).orElse("Waiting for a meeting to be booked"),
         line.content());

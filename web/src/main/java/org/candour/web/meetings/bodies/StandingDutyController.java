@@ -58,6 +58,7 @@ public class StandingDutyController extends AbstractController {
       String action,
       String back,
       boolean opensWork,
+      List<Link> underWay,
       List<Option> periods) {}
 
   /** View model of the confirmation for withdrawing a completion. */
@@ -149,6 +150,16 @@ public class StandingDutyController extends AbstractController {
             DutyPanel.url(caller, id),
             returnUrl(caller, view),
             duty.opens().isPresent(),
+            view.workUnderWay(id).stream()
+                .map(
+                    reference ->
+                        Link.to(
+                            reference,
+                            caller.canSeeAccessLog() || view.mine().contains(id)
+                                ? Urls.of(
+                                    "p", caller.user().partnership().value(), "cases", reference)
+                                : ""))
+                .toList(),
             periods.stream().map(period -> new Option(period.id(), period.label())).toList());
     return FormFlow.of(
             form ->

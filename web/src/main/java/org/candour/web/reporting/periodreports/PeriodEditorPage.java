@@ -31,14 +31,33 @@ public record PeriodEditorPage(
         editor(report, id),
         PeriodReportPage.section(report, section),
         authors.stream().map(author -> new Option(author.person().value(), author.name())).toList(),
-        section
-            .request()
-            .filter(request -> request.author().equals(report.caller().user().person()))
-            .isPresent());
+        isRequestedFromReader(report, section));
   }
 
   public PeriodEditorPage with(ChallengeList challenges) {
     return new PeriodEditorPage(report, editor.with(challenges), section, authors, awaitsReader);
+  }
+
+  /**
+   * Returns the section to open: one requested from the reader, or else one that they can write.
+   */
+  public static String firstSection(PeriodReportView report, ChallengeList challenges) {
+    List<SectionEditor.Entry> all = SectionEditor.marked(outline(report), challenges);
+    List<SectionEditor.Entry> writable =
+        all.stream().filter(entry -> report.section(entry.id()).orElseThrow().canWrite()).toList();
+    return report.sections().stream()
+        .filter(section -> isRequestedFromReader(report, section))
+        .map(PeriodReportView.Section::id)
+        .findFirst()
+        .orElseGet(() -> SectionEditor.firstGap(writable.isEmpty() ? all : writable));
+  }
+
+  private static boolean isRequestedFromReader(
+      PeriodReportView report, PeriodReportView.Section section) {
+    return section
+        .request()
+        .filter(request -> request.author().equals(report.caller().user().person()))
+        .isPresent();
   }
 
   static List<SectionEditor.Entry> outline(PeriodReportView report) {

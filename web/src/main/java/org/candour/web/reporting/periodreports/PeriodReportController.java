@@ -65,14 +65,17 @@ public class PeriodReportController extends AbstractController {
 
   /** Lists the reports, or redirects to the one that a matter produces. */
   @GET
-  public Response list(@QueryParam("reference") @Nullable String reference) {
+  public Response list(
+      @QueryParam("reference") @Nullable String reference,
+      @QueryParam("section") @Nullable String section) {
     Caller caller = caller();
     if (reference != null) {
       return PageResponses.redirectTo(
           url(
-              periodReportService
-                  .keyOf(caller.user(), reference)
-                  .orElseThrow(NotFoundException::new)));
+                  periodReportService
+                      .keyOf(caller.user(), reference)
+                      .orElseThrow(NotFoundException::new))
+              + (section == null || section.isBlank() ? "" : Urls.of("sections", section)));
     }
     return PageResponses.show(
         "periodreports/list.vm",
@@ -94,13 +97,8 @@ public class PeriodReportController extends AbstractController {
     if (preview != null || !report.isBeingWritten()) {
       return FormFlow.of(form -> reportPage(report, done)).show();
     }
-    List<SectionEditor.Entry> own =
-        PeriodEditorPage.outline(report).stream()
-            .filter(
-                entry -> report.canRequest() || report.section(entry.id()).orElseThrow().canWrite())
-            .toList();
-    return showEditor(
-        key, report, SectionEditor.firstGap(SectionEditor.marked(own, challenges(report))), done);
+
+    return showEditor(key, report, PeriodEditorPage.firstSection(report, challenges(report)), done);
   }
 
   /** Sends the report for approval, after saving any section that is open in the editor. */

@@ -35,7 +35,10 @@ public record GroupSection(
         lead(work),
         meeting(work, base, LondonTime.dayOf(now)),
         base + Urls.of("groups", work.group().id()),
-        work.items().stream().limit(maxRows).map(item -> row(item, base, now)).toList(),
+        work.items().stream()
+            .limit(maxRows)
+            .map(item -> row(item, work.group().id(), base, now))
+            .toList(),
         Math.max(0, work.items().size() - maxRows));
   }
 
@@ -63,10 +66,11 @@ public record GroupSection(
         : Link.to("", "");
   }
 
-  private static Row row(OpenItem item, String base, Instant now) {
+  private static Row row(OpenItem item, String group, String base, Instant now) {
     String path =
         switch (item.kind()) {
           case MATTER, REPORT -> Urls.of("cases", item.id());
+          case PASSED_ITEM -> Urls.of("bodies", group) + "#item-" + Urls.encode(item.id());
           case RECURRING_TASK -> "/duties#duty-" + item.id();
         };
     return new Row(

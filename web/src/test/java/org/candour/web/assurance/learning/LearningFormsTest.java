@@ -8,6 +8,7 @@ import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.form.Option;
 import org.candour.domain.learning.Themes;
+import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.CheckboxOptions;
@@ -52,5 +53,31 @@ class LearningFormsTest {
     assertThat(
             render("themes", new RecommendationThemesForm.View(target, "Text", options, List.of())))
         .contains("name=\"themes\"");
+  }
+
+  @Test
+  void a_finding_added_from_an_audits_report_leads_back_to_the_section_that_lists_it() {
+    CaseView audit =
+        CasePageFixture.matters()
+            .filter(fixture -> AuditReportTemplate.of(fixture.type).isPresent())
+            .findFirst()
+            .orElseThrow()
+            .view();
+    LearningTarget fromReport =
+        new LearningTarget(
+            new CaseLearning(audit, Themes.DEFAULT, List.of(review), List.of()),
+            review,
+            FindingForm.FROM_REPORT,
+            "");
+
+    assertThat(
+            render(
+                "finding",
+                new FindingForm.View(
+                    fromReport, Optional.empty(), false, options, options, List.of())))
+        .contains("form=report-finding", "/audit/report/sections/analysis\">Back to the report");
+    assertThat(fromReport.urlAfter(TestPageRenderer.formData("kind", "good")))
+        .endsWith("/sections/strengths");
+    assertThat(target.backUrl()).endsWith("/actions");
   }
 }

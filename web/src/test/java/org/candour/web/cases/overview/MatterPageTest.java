@@ -31,7 +31,7 @@ class MatterPageTest {
   }
 
   private static MatterPage matter(CaseView view) {
-    return MatterPage.of(MatterView.of(view).orElseThrow(), view.caller(), Set.of());
+    return MatterPage.of(MatterView.of(view).orElseThrow(), view, Set.of());
   }
 
   @ParameterizedTest

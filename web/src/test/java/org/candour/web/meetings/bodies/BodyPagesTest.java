@@ -38,6 +38,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.DutyHistory;
+import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.web.TestPageRenderer;
@@ -127,6 +128,10 @@ class BodyPagesTest {
   }
 
   private BodyView view(PersonId by) {
+    return view(by, Map.of());
+  }
+
+  private BodyView view(PersonId by, Map<String, List<DutyWork>> work) {
     LocalDate day = LondonTime.dayOf(NOW);
     DutyHistory history = DutyHistory.in("board", journal, day);
     return new BodyView(
@@ -139,7 +144,7 @@ class BodyPagesTest {
         framework.bodies().get("board").agenda().items(),
         journal.stream().filter(e -> e.event() instanceof DutyEvent.DutyDone).toList(),
         List.of(),
-        Map.of(),
+        work,
         by.equals(SCRUTINEER) ? List.of("audit") : List.of(),
         Map.of("scrutineer", "Sam Rao"),
         "tag");
@@ -261,5 +266,21 @@ class BodyPagesTest {
 
     assertTrue(html.contains("Withdraw this entry?"), html);
     assertTrue(html.contains("14 April 2026 at 11am"), html);
+  }
+
+  @Test
+  void refuse_token_evidence_and_link_to_the_work_that_is_under_way() {
+    DutyWork open = new DutyWork(Optional.of("AUDIT-1"), Optional.empty(), List.of(), true);
+    FormFlow flow =
+        StandingDutyController.completionFlow(
+            caller(SCRUTINEER), view(SCRUTINEER, Map.of("audit", List.of(open))), "audit");
+    JournalEvent token =
+        new DutyEvent.DutyDone("audit", Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("x x x")));
+    List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, token)).reasons();
+    String html =
+        TestPageRenderer.refused(
+            flow, TestPageRenderer.formData("note", "x x x"), reasons.toArray(Reason[]::new));
+    assertTrue(html.contains("Enter at least 3 words"), html);
+    assertTrue(html.contains("already under way") && html.contains("/cases/AUDIT-1"), html);
   }
 }
