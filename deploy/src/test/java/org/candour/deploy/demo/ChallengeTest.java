@@ -11,8 +11,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -42,6 +44,10 @@ import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Strictness;
+import org.candour.web.cases.overview.CaseOverviewBuilder;
+import org.candour.web.cases.overview.CasePage;
+import org.candour.web.cases.overview.MatterPage;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -227,6 +233,27 @@ class ChallengeTest {
             new Value.Moment(new OnDate(TODAY.plusMonths(1))));
     reference =
         done(casework.matters().open(UNIT, "annual-safeguarding-report", answers, NOW)).reference();
+  }
+
+  @Test
+  void is_shown_once_on_the_matters_page_with_its_answer() {
+    sendReportFor(2005);
+    done(execute(SCRUTINEER, SEND_BACK));
+    done(answer(AUTHOR));
+    done(send(AUTHOR, NOW));
+    CaseView view = casework.cases().view(UNIT, reference).orElseThrow();
+    CasePage overview =
+        new CaseOverviewBuilder(view)
+            .page(
+                true,
+                null,
+                new ReturnsPageBuilder(view, Map.of(), Map.of(), true),
+                Optional.empty());
+    MatterPage page = MatterPage.of(MatterView.of(view).orElseThrow(), view, Set.of());
+
+    assertThat(fixture.render(view.caller(), "matters/matter.vm", page.with(overview, view)))
+        .containsOnlyOnce("The total is wrong.")
+        .contains("Version 2", "It now says so.");
   }
 
   private void sendReportFor(int year) {

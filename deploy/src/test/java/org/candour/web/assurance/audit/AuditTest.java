@@ -820,6 +820,18 @@ class AuditTest {
     return casework.audits().view(reader, audit).orElseThrow();
   }
 
+  @Test
+  void the_report_offers_to_add_a_finding_and_says_that_its_text_is_not_one() {
+    String audit = open(1);
+    send(UNIT, audit, "returns", Set.of("education"));
+    AuditReport report = casework.auditReports().view(UNIT, audit).orElseThrow();
+    AuditReportPage page = AuditReportPage.of(report, "analysis");
+
+    assertThat(render("editor", report.view(), page).text())
+        .contains("Add a finding", "It does not record a finding");
+    assertThat(page.editor().destinations().get("add-finding")).contains("form=report-finding");
+  }
+
   private static FormView filled(FormData data) {
     return new FormView(data, List.of(), "");
   }

@@ -50,7 +50,7 @@ public record MatterPage(
   /** One scoring, with the answer to each factor. */
   public record Score(int value, String direction, String day, List<String> answers) {}
 
-  static MatterPage of(MatterView matter, CaseView view, Set<String> openableCases) {
+  public static MatterPage of(MatterView matter, CaseView view, Set<String> openableCases) {
     Caller caller = view.caller();
     MatterType type = matter.type().matter().orElseThrow();
     List<Field> factors =
@@ -111,7 +111,7 @@ public record MatterPage(
                 .toList());
   }
 
-  Full with(CasePage overview, CaseView view) {
+  public Full with(CasePage overview, CaseView view) {
     return new Full(
         this,
         overview,
