@@ -354,6 +354,7 @@ class CaseDeadlinesTest {
     void starts_the_endorsers_clock_again_with_the_new_decision() {
       CaseScenario again =
           story
+              .challengeAnswered()
               .on("Mon 16 Mar 2026 9:00")
               .by(PeopleFixtures.MANAGER)
               .does(CaseScenario.decides("review", CaseScenario.fullPanel()));

@@ -40,7 +40,7 @@ record StepTasks(
     MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
     List<Task> tasks = new ArrayList<>();
     for (StepStatus status : review.steps()) {
-      if (status.isDone() || isAtWill(status)) {
+      if (status.isDone() || isAtWill(status) || hasNoProgressToReport(status)) {
         continue;
       }
       if (meetings.isTakenAtMeeting(status)) {
@@ -121,6 +121,20 @@ record StepTasks(
         && review.type().steps().stream()
             .flatMap(later -> later.guard().prerequisites())
             .noneMatch(after -> after.step().equals(status.step().id()));
+  }
+
+  /** A progress report that has no interval is a task again only when an action has moved on. */
+  private boolean hasNoProgressToReport(StepStatus status) {
+    return status.step().items().reportsOnActions()
+        && status.step().recurrence().isEmpty()
+        && status
+            .sequence()
+            .filter(
+                report ->
+                    assessment.plan().ofReview(review.review()).actions().stream()
+                        .flatMap(action -> action.updates().stream())
+                        .allMatch(update -> update.sequence() < report))
+            .isPresent();
   }
 
   private List<Task> of(StepStatus status) {

@@ -74,21 +74,22 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
               matter.caller(), matter.reference(), report.view().review().review()));
     }
     return new SectionEditor(
-        AuditUrls.of(report.view()).report(),
-        outline(report),
-        new SectionEditor.Open(
-            id,
-            section.template().name(),
-            section.template().hint(),
-            section.text(),
-            section.revision(),
-            savedBy,
-            report.canEdit(),
-            PassageView.of(section.listed())),
-        isAboutFindings(id) ? sources(report.view()) : List.of(),
-        destinations,
-        ChallengeList.atStep(
-            matter, report.view().review().review(), report.template().step().id()));
+            AuditUrls.of(report.view()).report(),
+            outline(report),
+            new SectionEditor.Open(
+                id,
+                section.template().name(),
+                section.template().hint(),
+                section.text(),
+                section.revision(),
+                savedBy,
+                report.canEdit(),
+                PassageView.of(section.listed())),
+            isAboutFindings(id) ? sources(report.view()) : List.of(),
+            destinations)
+        .with(
+            ChallengeList.atStep(
+                matter, report.view().review().review(), report.template().step().id()));
   }
 
   private static boolean isAboutFindings(String id) {
