@@ -197,7 +197,10 @@ class BoardOverviewTest {
     assertThat(text(whole))
         .contains(risk + " (RISK-2026-0001)", "Audit the rota.", "Not quoted")
         .doesNotContain(name, "Restricted");
-    assertThat(text(restricted)).doesNotContain("Audit the rota.", reference);
+    assertThat(text(restricted))
+        .as("for the owner of these two actions")
+        .contains("Audit the rota.", "Not quoted", "Restricted")
+        .doesNotContain(name);
     assertThat(ownersAndDates(restricted))
         .isEqualTo(ownersAndDates(whole))
         .hasSize(overviews.overdueActions(MK).orElseThrow().count());

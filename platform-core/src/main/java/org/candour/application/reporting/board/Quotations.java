@@ -123,9 +123,23 @@ final class Quotations {
     return checked(text, Map.of(row, request.data().cases().identifiersIn(row, journal)));
   }
 
+  /**
+   * An action's owner may not be shown the matches in its case, but they still keep it out of a
+   * paper.
+   */
   private String checked(String text, Map<CaseRow, CaseIdentifiers> own) {
     SearchScope scope = SearchScope.of(own, SearchScope.Others.PEOPLE);
-    return check.filter(search -> !search.search(text, scope).shown().isEmpty()).isPresent()
+    boolean readsCase =
+        own.keySet().stream()
+            .allMatch(
+                row ->
+                    summaries.includingConflicts().stream()
+                        .filter(review -> review.subject().equals(row.id()))
+                        .allMatch(summaries::canOpen));
+    return check
+            .map(search -> search.search(text, scope))
+            .filter(matches -> !(readsCase ? matches.shown().isEmpty() : matches.isEmpty()))
+            .isPresent()
         ? PERSONAL
         : text.strip();
   }
