@@ -1656,7 +1656,7 @@ reviews:
         arrangements: { part: work, name: Changes to the published arrangements, optional: yes }
         reforms: { part: work, name: National reforms carried out, optional: yes }
         incidents: { part: children, name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes], counts: [rapid-review, practice-review] }
-        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews], optional: yes }
+        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], optional: yes }
         decisions: { part: actions, name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: [actions, impact] }
         open-actions: { part: actions, name: What we still have to do, hint: Summarise any intended action that the lists cannot quote., shows: [overdue actions, intended actions], optional: yes }
         money: { part: actions, name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }

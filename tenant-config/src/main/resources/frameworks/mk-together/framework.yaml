@@ -3948,7 +3948,7 @@ reviews:
         strategy: { part: work, name: Work on the adults board's strategy, hint: Report progress on each part of the strategic plan. }
         members: { part: work, name: Each member's work on the strategy, hint: "Give a paragraph for each member agency, with its name and a colon on the first line." }
         incidents: { part: children, name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes], counts: child-rapid-review }
-        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews], counts: child-rapid-review, optional: yes }
+        child-reviews: { part: children, name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], counts: child-rapid-review, optional: yes }
         restraint: { part: children, name: Use of restraint, registers: restraint-review, optional: yes }
         adult-referrals: { part: adults, name: Referrals about adults, shows: [referrals, decisions, timeliness, themes], counts: adult-rapid-review, optional: yes }
         adult-findings: { part: adults, name: Findings of safeguarding adults reviews concluded in the year, shows: concluded reviews, counts: adult-rapid-review, optional: yes }

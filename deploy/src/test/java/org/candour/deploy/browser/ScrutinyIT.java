@@ -120,7 +120,7 @@ class ScrutinyIT extends BrowserTest {
     user.press("5. Conclusions");
     user.answer("text", "Decisions were sound.");
     user.press("6. Recommendations");
-    user.answer("text", "Record reasons.\n\nAsk housing.");
+    page.locator("textarea[name=text]").fill("Record reasons.\n\nAsk housing.");
     user.press("Submit the report");
     user.assertShows("Complete the others before you submit");
     screenshot(page, "scrutiny-editor");

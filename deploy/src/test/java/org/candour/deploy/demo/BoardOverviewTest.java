@@ -78,7 +78,9 @@ class BoardOverviewTest {
 
     assertThat(page(empty))
         .contains(
-            "No full reviews are under way", "No referral met or missed", "Import your history")
+            "No full reviews are under way",
+            "No referral was due to be considered",
+            "Import your history")
         .doesNotContain("0%");
   }
 
@@ -242,7 +244,7 @@ class BoardOverviewTest {
         .allSatisfy(
             shown ->
                 assertThat(shown)
-                    .contains("3 of 3 reviews", "came up in 3 reviews")
+                    .contains("3 of 3 referrals", "came up in 3 reviews")
                     .doesNotContain("Sexual abuse", "OLD-"));
   }
 

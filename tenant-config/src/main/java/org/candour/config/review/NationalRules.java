@@ -187,7 +187,7 @@ final class NationalRules {
 
   private void compareKey(String rule, PolicyPath at, String key, PolicyNode old, PolicyNode now) {
     PolicyPath path = at.child(key);
-    if (staysRequired(at, key, now)) {
+    if (staysRequired(at, key, now) || isStillReported(at, key, old, now)) {
       return;
     }
     if (!old.exists() || old.is("not set") || old.is("no")) {
@@ -222,6 +222,21 @@ final class NationalRules {
               ? WordDiff.of(named(before, old), named(after, now))
               : "changed");
     }
+  }
+
+  /** Whether a report only covers more reviews, or shows the same tables in other sections. */
+  private boolean isStillReported(PolicyPath at, String key, PolicyNode old, PolicyNode now) {
+    if (key.equals("counts")) {
+      return at.endsWith("period report") && !now.exists();
+    }
+    if (!key.equals("shows") || !at.text().contains(".period report.sections.")) {
+      return false;
+    }
+    PolicyNode sections = after.at(at.parent());
+    return sections.keys().stream()
+        .flatMap(id -> sections.get(id).get(key).items().stream())
+        .toList()
+        .containsAll(old.items());
   }
 
   /** Whether it is asked for again, or is a question that must be answered in the report. */

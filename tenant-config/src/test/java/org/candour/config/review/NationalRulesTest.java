@@ -81,6 +81,9 @@ class NationalRulesTest {
     String fifth = new String(BundledFrameworks.text(kent, 5), StandardCharsets.UTF_8);
 
     assertThat(compare(fourth, fifth).departures()).isEmpty();
+    assertThat(compare(fourth, fifth.replace("[actions, impact]", "[actions]")).departures())
+        .as("a table that no section shows")
+        .isNotEmpty();
   }
 
   @Test
