@@ -70,7 +70,8 @@ class WaysOutTest {
   void no_feature_has_a_check_of_its_own() {
     assertThat(callers(IdentifierSearch.class, "<init>"))
         .containsExactlyInAnyOrder("DisclosureCheck", "ErasedWords", "SharedTexts");
+    // An audit's entry holds no text: it only marks its report as printed from the record.
     assertThat(callers(ReportEvent.ReportFiguresFrozen.class, "<init>"))
-        .containsExactly("FigureFreezer");
+        .containsExactlyInAnyOrder("FigureFreezer", "AuditReportService");
   }
 }
