@@ -224,7 +224,10 @@ public final class UnderWayOutline {
         && step.doneWith().isEmpty()
         && !step.concernsCosts()
         && !(step instanceof Step.Obligation duty && duty.byReferral())
-        && step.items().forEach().map(StepItems.ForEach::isPeople).orElse(true);
+        && step.items()
+            .forEach()
+            .map(list -> list.isPeople() || list == StepItems.ForEach.GOOD_PRACTICE)
+            .orElse(true);
   }
 
   private ListedStep listed(Step step, ReviewType pathway) {
