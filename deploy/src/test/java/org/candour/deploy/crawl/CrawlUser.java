@@ -68,7 +68,7 @@ record CrawlUser(
 
   CrawlResponse send(CrawlRequest ask) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(door.service().resolve(ask.path())).timeout(Duration.ofMinutes(1));
+        HttpRequest.newBuilder(door.service().resolve(ask.path())).timeout(Duration.ofMinutes(4));
     if (ask.isApiRequest()) {
       token.ifPresent(t -> request.header("Authorization", "Bearer " + t));
     } else {
