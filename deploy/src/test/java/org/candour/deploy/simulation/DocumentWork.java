@@ -15,6 +15,7 @@ import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.ReviewDocuments;
 
@@ -40,11 +41,25 @@ record DocumentWork(Visit visit) {
     }
   }
 
+  /** Attaches a document that was written outside the service, as a refused publication advises. */
+  void attachEarlier(String id) {
+    ReviewDocument document = ReviewDocument.find(visit.review().type(), id).orElseThrow();
+    ReviewDocuments documents = ReviewDocuments.of(visit.review(), visit.view().history());
+    if (documents.latest(id, Optional.empty()).isEmpty()
+        && documents.signOffs(id).stream().anyMatch(StepStatus::doneOutside)) {
+      upload(document.step().id(), Optional.of(id), Optional.empty());
+    }
+  }
+
   FileView upload(Optional<String> document, Optional<String> agency) {
+    return upload(visit.task().step(), document, agency);
+  }
+
+  private FileView upload(String step, Optional<String> document, Optional<String> agency) {
     AttachmentTarget target =
         new AttachmentTarget.InCase(
             visit.reference(),
-            Optional.of(new ReviewStepKey(visit.task().review(), visit.task().step())),
+            Optional.of(new ReviewStepKey(visit.task().review(), step)),
             agency,
             document);
     byte[] content =

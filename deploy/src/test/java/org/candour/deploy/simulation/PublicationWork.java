@@ -8,6 +8,7 @@ import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.publication.ReleaseDraft;
@@ -17,6 +18,9 @@ import org.candour.engine.tasks.Task;
 record PublicationWork(Visit visit) {
 
   String advance() {
+    PublicationRules.of(visit.step())
+        .flatMap(PublicationRules::document)
+        .ifPresent(new DocumentWork(visit)::attachEarlier);
     ReleaseView release = view();
     String review = visit.task().review();
     String step = visit.task().step();

@@ -177,14 +177,31 @@ public record ReleasableFiles(
     return ReleaseDraft.text(known.event(), AttachedFile.HASH);
   }
 
+  /** Whether the document was signed off outside the service, and nobody has attached it yet. */
+  private boolean awaitsFile(ReviewDocument document) {
+    ReviewDocuments documents = new ReviewDocuments(review, entries);
+    return documents.latest(document.id(), Optional.empty()).isEmpty()
+        && documents.signOffs(document.id()).stream().anyMatch(StepStatus::doneOutside);
+  }
+
+  private Reason notApproved(ReviewDocument document) {
+    return awaitsFile(document)
+        ? Reason.input(
+                "files",
+                "“"
+                    + document.name()
+                    + "” was signed off outside Candour, and has not been attached.")
+            .withRemedy("Attach the signed-off version on the case’s Documents tab.")
+        : Reason.input("files", "“" + document.name() + "” has not been signed off.");
+  }
+
   /** Returns why a draft's files cannot be published now; empty if they can. */
   public List<Reason> problemsWith(PublicationEvent.ReleasePrepared draft) {
     List<Reason> problems = new ArrayList<>();
     Optional<ReviewDocument> document = required(draft.answer());
     Optional<DocumentVersion> version = document.flatMap(this::approved);
     if (document.isPresent() && version.isEmpty()) {
-      problems.add(
-          Reason.input("files", "“" + document.get().name() + "” has not been signed off."));
+      problems.add(notApproved(document.get()));
     } else if (document.isPresent() && !draft.files().contains(version.orElseThrow().sequence())) {
       problems.add(
           Reason.input(

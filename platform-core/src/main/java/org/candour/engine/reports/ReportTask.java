@@ -125,7 +125,10 @@ public record ReportTask(
     return assessment
         .review(release.key().review())
         .flatMap(review -> review.step(release.key().step()))
-        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+        .filter(
+            step ->
+                step.state() != StepStatus.State.NOT_ASKED
+                    && step.state() != StepStatus.State.WAITS)
         .isPresent();
   }
 

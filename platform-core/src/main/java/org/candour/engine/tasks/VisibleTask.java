@@ -61,7 +61,7 @@ public record VisibleTask(Task task, boolean own) {
   }
 
   /** Who has yet to comment on a draft or check a publication is only for the business unit. */
-  private static boolean isCommonKnowledge(Task task) {
+  public static boolean isCommonKnowledge(Task task) {
     return task.kind().isStep()
         || task.kind() == Task.Kind.SIGN_OFF_REPORT
         || task.kind() == Task.Kind.CHANGE_REPORT;

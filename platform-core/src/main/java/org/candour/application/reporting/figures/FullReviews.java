@@ -34,6 +34,13 @@ public record FullReviews(Framework framework) {
     if (!decided.isEmpty()) {
       return !Collections.disjoint(decided, outcomes);
     }
+    if (!review.imported()
+        && review.decision().isEmpty()
+        && review.published().isPresent()
+        && canDecideOn(review, outcomes)) {
+      // Its decision was reopened, which does not undo the publication.
+      return true;
+    }
     return isOfFollowOnType(review)
         && (review.route().followsOn()
             || reported(review).isPresent()
@@ -47,6 +54,12 @@ public record FullReviews(Framework framework) {
             && !review.isRunning()
             && reported(review).isEmpty()
             && framework.caseTypes().stream().anyMatch(FullReviews::needsNoDecision));
+  }
+
+  private boolean canDecideOn(ReviewSummary review, Set<String> outcomes) {
+    return framework.pathway(review.type()).stream()
+        .flatMap(type -> PastReviewSummariser.outcomes(type).stream())
+        .anyMatch(option -> !Collections.disjoint(option.concepts(), outcomes));
   }
 
   private static boolean needsNoDecision(ReviewType type) {

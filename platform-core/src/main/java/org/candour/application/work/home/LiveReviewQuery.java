@@ -150,7 +150,15 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {
     TaskQuery query = new TaskQuery(request(), to);
     List<VisibleTask> tasks =
-        review.tasks().stream().map(task -> new VisibleTask(task, query.isOwn(task))).toList();
+        review.tasks().stream()
+            .map(task -> new VisibleTask(task, query.isOwn(task)))
+            .filter(
+                shown ->
+                    shown.own()
+                        || !to.everyCase()
+                        || request().caller().inBusinessUnit()
+                        || VisibleTask.isCommonKnowledge(shown.task()))
+            .toList();
     return VisibleTask.next(tasks, request().now())
         .map(
             next ->
