@@ -239,9 +239,14 @@ final class OwnTenantCrawl {
           .findFirst()
           .map(OwnTenantCrawl::lastStepOf);
     }
-    if (asked.template().endsWith("/{review}/report")) {
+    if (asked.template().endsWith("/{review}/report")
+        || asked.template().endsWith("/audit/report")) {
+      String editor =
+          asked.template().endsWith("/audit/report")
+              ? ".*/audit/report/sections/.*"
+              : ".*/reviews/[^/]+/report/sections/.*";
       return Stream.concat(homeForms.stream(), otherForms.stream())
-          .filter(form -> form.action().matches(".*/reviews/.*/report/sections/.*"))
+          .filter(form -> form.action().matches(editor))
           .findFirst()
           .map(OwnTenantCrawl::submissionOf);
     }

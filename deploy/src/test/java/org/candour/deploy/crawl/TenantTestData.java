@@ -291,6 +291,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("open", "");
     all.put("/public/:kind", "");
     all.put("/public/:year", "");
+    for (String where : List.of("{partnership}/scrutiny", "/spreadsheets/figures")) {
+      all.put(where + ":year", "");
+      all.put(where + ":years", "");
+    }
+    all.put("/scrutiny/reviews:measure", "referrals");
     all.put("submission", "1");
     all.put("format", "word");
     all.put("rung", "1");

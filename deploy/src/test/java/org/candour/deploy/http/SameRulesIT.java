@@ -104,7 +104,13 @@ class SameRulesIT extends AbstractHttpTestCase {
             "Enter what was done and where the evidence",
             Binds.CURRENT_VERSION,
             () -> unit.post(page(duty), "note", ""),
-            entry(unit, duty, "{'do': 'do-duty', 'basis': 'report', 'happened': '2025-06-02'}")));
+            version ->
+                unit.api(
+                    "POST",
+                    duty + "/entries",
+                    "{'do': 'do-duty', 'basis': 'report', 'happened': '2025-06-02'}",
+                    ApiVersionFallbacks.HEADER,
+                    version)));
   }
 
   private static List<Refusal> atMeeting() {
