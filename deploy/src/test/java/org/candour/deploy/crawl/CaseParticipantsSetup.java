@@ -265,7 +265,8 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
             "A few words.")
         .forEach((name, value) -> all.put("recordOnScrutinyAudit:" + name, value));
     all.put("recordInScrutinyDiary:on", "2026-01-14");
-    for (String scope : List.of("Outcomes", "GET /scrutiny", "{partnership}/scrutiny/d")) {
+    for (String scope :
+        List.of("Outcomes", "compareMeasures", "GET /scrutiny", "{partnership}/scrutiny/d")) {
       List.of("type", "year", "years", "received", "show", "entry")
           .forEach(name -> all.put(scope + ":" + name, ""));
     }
