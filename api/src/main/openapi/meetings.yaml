@@ -962,7 +962,7 @@ components:
           properties:
             do: { type: string, enum: [do-duty] }
             note: { type: string, maxLength: 20000, description: "What was done, and where the evidence can be found. Required from version 2026-12-30." }
-            covers: { type: string, format: date, description: "For a duty that is met by a report on a period, any day of that period. Required from version 2026-12-30." }
+            covers: { $ref: "#/components/schemas/GivenDay", description: "For a duty that is met by a report on a period, any day of that period. Required from version 2026-12-30." }
     TakeBackDuty:
       description: Withdraws an entry recorded by mistake. It stays in the journal but no longer counts.
       allOf:
