@@ -61,9 +61,9 @@ class TimelinessChartTest {
     ReviewSummary done = review("A", Unit.WORKING_DAY, MET);
     ReviewSummary open = review("B", Unit.WORKING_DAY, Optional.empty());
 
-    assertThat(chart(DUE, done, open).headline()).startsWith("1 of 1 review");
+    assertThat(chart(DUE, done, open).headline()).startsWith("1 of 1 referral");
     Chart later = chart(DUE.plusDays(7), done, open);
-    assertThat(later.headline()).startsWith("1 of 2 reviews");
+    assertThat(later.headline()).startsWith("1 of 2 referrals");
     assertThat(later.rows())
         .contains(List.of("B", "20 working days so far", "15 working days", "Late"));
   }
