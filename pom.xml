@@ -6,7 +6,7 @@
 
   <groupId>org.candour</groupId>
   <artifactId>candour</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Candour</name>
   <description>Safeguarding practice reviews for many partnerships, each by its own framework</description>
@@ -45,8 +45,9 @@
     <!-- slow tests run only in "deploy/test whole" -->
     <excludedGroups>long</excludedGroups>
 
-    <!-- The server and what it provides -->
-    <payara.version>6.2025.10</payara.version>
+    <!-- The servers. ServerEdition chooses between them. The code compiles against what the older one provides. -->
+    <payara7.version>7.2026.11</payara7.version>
+    <payara6.version>6.2025.10</payara6.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
     <mvc.version>2.1.0</mvc.version>
@@ -55,33 +56,34 @@
 
     <!-- Libraries bundled with the application -->
     <jspecify.version>1.0.1</jspecify.version>
-    <jackson.version>2.22.4</jackson.version>
-    <connector-j.version>9.7.0</connector-j.version>
+    <jackson.version>2.23.1</jackson.version>
+    <connector-j.version>26.10.0</connector-j.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <flyway.version>13.12.0</flyway.version>
+    <flyway.version>13.13.0</flyway.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jollyday.version>2.19.0</jollyday.version>
-    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
     <jasperreports-fonts.version>7.1.1</jasperreports-fonts.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <poi.version>5.5.1</poi.version>
+    <poi.version>6.0.0</poi.version>
     <lucene.version>9.12.3</lucene.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <commons-io.version>2.21.0</commons-io.version>
-    <commons-codec.version>1.20.0</commons-codec.version>
-    <mime4j.version>0.8.13</mime4j.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <jsoup.version>1.21.2</jsoup.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <mime4j.version>0.8.16</mime4j.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <httpclient.version>5.7</httpclient.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
-    <velocity.version>2.4.1</velocity.version>
-    <commonmark.version>0.27.0</commonmark.version>
+    <velocity.version>2.5</velocity.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <!-- the version that the server provides -->
     <jersey.version>3.1.11</jersey.version>
-    <slf4j.version>1.7.36</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <govuk-frontend.version>5.14.0</govuk-frontend.version>
     <moj-frontend.version>7.1.0</moj-frontend.version>
     <mariadb.version>11.4.5</mariadb.version>
@@ -90,15 +92,15 @@
     <!-- Tests -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <verapdf.version>1.30.2</verapdf.version>
-    <byte-buddy.version>1.17.8</byte-buddy.version>
+    <byte-buddy.version>1.18.17</byte-buddy.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.1</arquillian-payara.version>
-    <playwright.version>1.62.0</playwright.version>
+    <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
-    <maven-artifact.version>3.9.16</maven-artifact.version>
+    <maven-artifact.version>3.10.3</maven-artifact.version>
     <semver4j.version>6.0.0</semver4j.version>
 
     <!-- Static checks: Error Prone 2.43 and later need a newer JDK than 17 -->
@@ -305,6 +307,16 @@
         <artifactId>openhtmltopdf-pdfbox</artifactId>
         <version>${openhtmltopdf.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>xmpbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
       <!-- lists as Excel workbooks -->
       <dependency>
         <groupId>org.dhatim</groupId>
@@ -418,6 +430,11 @@
         <version>${commonmark.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
@@ -436,7 +453,7 @@
       <dependency>
         <groupId>fish.payara.extras</groupId>
         <artifactId>payara-micro</artifactId>
-        <version>${payara.version}</version>
+        <version>${payara6.version}</version>
         <scope>provided</scope>
       </dependency>
 

@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.candour</groupId>
     <artifactId>candour</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>platform-core</artifactId>

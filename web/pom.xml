@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.candour</groupId>
     <artifactId>candour</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>web</artifactId>
@@ -47,6 +47,10 @@
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

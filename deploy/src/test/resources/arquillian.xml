@@ -1,9 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <arquillian xmlns="http://jboss.org/schema/arquillian">
   <defaultProtocol type="Servlet 5.0"/>
-  <!-- ContainerBootstrapListener sets the property in braces before the first test. -->
+  <!-- ContainerBootstrapListener sets the properties in braces before the first test. -->
   <container qualifier="payara-micro" default="true">
     <configuration>
+      <property name="microJar">${candour.test.server}</property>
       <property name="randomHttpPort">true</property>
       <property name="autoBindHttp">true</property>
       <property name="clusterEnabled">false</property>

@@ -20,6 +20,23 @@
     <url-pattern>/not-found.html</url-pattern>
   </servlet-mapping>
 
+  <!-- Declared so that it starts first. At start-up, Payara 7 fills the @Context fields of CDI providers, such as
+       Krazo's, only in the first REST application. -->
+  <servlet>
+    <servlet-name>pages</servlet-name>
+    <servlet-class>org.glassfish.jersey.servlet.ServletContainer</servlet-class>
+    <init-param>
+      <param-name>jakarta.ws.rs.Application</param-name>
+      <param-value>org.candour.web.WebApplication</param-value>
+    </init-param>
+    <load-on-startup>0</load-on-startup>
+    <async-supported>true</async-supported>
+  </servlet>
+  <servlet-mapping>
+    <servlet-name>pages</servlet-name>
+    <url-pattern>/*</url-pattern>
+  </servlet-mapping>
+
   <!-- Has no mapping: it exists only to be initialised last. -->
   <servlet>
     <servlet-name>started</servlet-name>

@@ -1,5 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+<persistence xmlns="https://jakarta.ee/xml/ns/persistence" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+             xsi:schemaLocation="https://jakarta.ee/xml/ns/persistence https://jakarta.ee/xml/ns/persistence/persistence_3_0.xsd"
+             version="3.0">
   <!-- The store manages transactions, not the server (RESOURCE_LOCAL). The same code then runs in the server, in
        tests and in benchmarks, and a write conflict is retried in a new transaction. The file is not named
        persistence.xml, so that the server does not also deploy it on its own data source. StorePersistenceUnit opens

@@ -95,6 +95,8 @@ public final class Candour {
     HostChecks.requireHostName();
     HostChecks.useJavaTrustStore();
     Installation installation = Installation.ofThisJar();
+    ServerEdition edition = ServerEdition.ofThisJava();
+    edition.addToClassPath(installation);
     GracefulShutdown drain = GracefulShutdown.fromSettings(settings);
     List<String> warnings = SafeguardSettings.warnings(settings);
     DailyBackupJob.kept(settings); // validates the setting before anything starts
@@ -129,9 +131,12 @@ public final class Candour {
     shutdown.register(drain);
     started.set(true);
     Logger.getLogger(Candour.class.getName())
-        .info(BuildInfo.ofThisBuild().describe() + " has started");
+        .info(BuildInfo.ofThisBuild().describe() + " has started on " + edition);
     issuerKeys.flatMap(JwksCachingProxy::check).ifPresent(System.err::println);
     warnings.forEach(System.err::println);
+    if (!Boolean.getBoolean(DemoMode.NAME)) {
+      edition.productionWarning().ifPresent(text -> System.err.println("Warning: " + text));
+    }
     shutdown.register(
         new DailyBackupJob(settings, installation, bootstrap.home().folder()).start());
     printReadyMessage(probe, Duration.between(begun, Instant.now()), bootstrap);

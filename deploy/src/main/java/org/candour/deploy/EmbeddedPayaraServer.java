@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -44,12 +45,13 @@ final class EmbeddedPayaraServer implements AutoCloseable {
       Installation installation, DataDirectory home, ListenAddress listening, LogSettings logging)
       throws StartupException {
     Path folder = home.folder("server");
+    Path unpacked = folder.resolve(ServerEdition.ofThisJava().runtimeDirectory());
     // otherwise every request with a token scans all archives for a JSON provider
     System.setProperty("jakarta.json.provider", "org.eclipse.parsson.JsonProviderImpl");
     try {
       // A file left by a killed server would make it deploy the previous application first.
-      Files.deleteIfExists(folder.resolve("runtime/config/domain.xml"));
-      String[] options = options(installation, folder, listening, logging);
+      Files.deleteIfExists(unpacked.resolve("config/domain.xml"));
+      String[] options = options(installation, folder, unpacked, listening, logging);
       return new EmbeddedPayaraServer(PayaraMicroLauncher.create(options).getRuntime());
     } catch (Exception e) {
       throw new StartupException(
@@ -133,13 +135,17 @@ final class EmbeddedPayaraServer implements AutoCloseable {
   }
 
   private static String[] options(
-      Installation installation, Path folder, ListenAddress listening, LogSettings logging)
+      Installation installation,
+      Path folder,
+      Path unpacked,
+      ListenAddress listening,
+      LogSettings logging)
       throws IOException {
     return List.of(
             "--nohazelcast",
             "--disablephonehome",
             "--unpackdir",
-            folder.resolve("runtime").toString(), // unpack once instead of at every start
+            unpacked.toString(), // unpack once instead of at every start
             "--prebootcommandfile",
             writePreBootCommands(folder, listening).toString(),
             "--logproperties",
@@ -180,15 +186,15 @@ final class EmbeddedPayaraServer implements AutoCloseable {
       throws IOException {
     String network = "set " + NETWORK;
     String http = network + "protocols.protocol.http-listener.http.";
-    return Files.write(
-        folder.resolve("before-boot.txt"),
+    List<String> commands = new ArrayList<>();
+    ServerEdition.ofThisJava()
+        .headerOptions()
+        .forEach(name -> commands.add(http + name + "=false"));
+    commands.addAll(
         List.of(
             "set " + LISTENER + "address=" + listening.address(),
             "set " + LISTENER + "port=" + listening.port(),
             "set " + LISTENER + "enabled=false",
-            http + "xpowered-by=false",
-            http + "server-header=false",
-            http + "xframe-options=false",
             // An HTTP/2 connection counts as idle while its request waits for the demo to be
             // seeded.
             http + "timeout-seconds=" + (Boolean.getBoolean(DemoMode.NAME) ? 600 : 30),
@@ -197,5 +203,6 @@ final class EmbeddedPayaraServer implements AutoCloseable {
             network + "transports.transport.tcp.read-timeout-millis=120000",
             "set configs.config.server-config.microprofile-metrics-configuration.enabled=false",
             "set-openapi-configuration --enabled=false"));
+    return Files.write(folder.resolve("before-boot.txt"), commands);
   }
 }

@@ -23,7 +23,7 @@ public record Installation(Path folder) {
     }
   }
 
-  /** Returns the installation in a directory, failing if its libraries are missing. */
+  /** Returns the installation in a directory, failing unless it holds one release. */
   public static Installation in(Path folder) throws StartupException {
     Installation installation = new Installation(folder.toAbsolutePath().normalize());
     if (!Files.isDirectory(installation.libraries())) {
@@ -32,7 +32,19 @@ public record Installation(Path folder) {
               + installation.folder
               + ". Keep candour.jar and its lib directory together.");
     }
+    installation.requireOneRelease();
     return installation;
+  }
+
+  /** Two copies of a class would be loaded in no certain order. */
+  private void requireOneRelease() throws StartupException {
+    String[] copies = libraries().toFile().list((in, name) -> name.startsWith("platform-core-"));
+    if (copies != null && copies.length > 1) {
+      throw new StartupException(
+          folder
+              + " holds two releases, one unpacked over the other. Delete its lib directory and"
+              + " unpack this release again.");
+    }
   }
 
   /** Returns the exploded web application. */

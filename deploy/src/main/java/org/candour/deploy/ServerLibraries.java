@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.candour.deploy.settings.StartupException;
 
 /**
  * Temporary copies of the Jakarta Persistence libraries, for a command that uses the store. They
@@ -28,9 +29,8 @@ final class ServerLibraries implements AutoCloseable {
   }
 
   /** Copies the libraries and returns their paths. */
-  List<Path> extract(Installation installation) throws IOException {
-    try (ZipFile server =
-        new ZipFile(installation.folder().resolve("lib/payara-micro.jar").toFile())) {
+  List<Path> extract(Installation installation) throws IOException, StartupException {
+    try (ZipFile server = new ZipFile(ServerEdition.ofThisJava().jar(installation).toFile())) {
       for (String name : NAMES) {
         ZipEntry entry = server.getEntry("MICRO-INF/runtime/" + name);
         if (entry == null) {

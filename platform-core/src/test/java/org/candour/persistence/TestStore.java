@@ -189,7 +189,6 @@ public record TestStore(
     }
   }
 
-  /** Creates a case with one entry, as opening a case does. */
   /** Clears the case's subject, as in rows that predate that projection. */
   public void clearSubject(String id) {
     try (Connection owner = server.asOwner()) {

@@ -14,7 +14,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
  * keep them few.
  */
 public final class ApplicationWar {
-  private static final String DESCRIPTOR = "WEB-INF/glassfish-web.xml";
+  private static final String DESCRIPTOR = "WEB-INF/payara-web.xml";
 
   private ApplicationWar() {}
 

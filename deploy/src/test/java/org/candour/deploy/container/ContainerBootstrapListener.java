@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.candour.deploy.Bootstrap;
 import org.candour.deploy.Installation;
+import org.candour.deploy.ServerEdition;
 import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.ProcessScopedResource;
 import org.candour.deploy.launch.SeededDemo;
@@ -53,10 +54,11 @@ public final class ContainerBootstrapListener implements TestExecutionListener {
     properties.putAll(TestClock.settings());
     properties.setProperty("candour.home", home.toString());
     try {
+      Installation installation = Installation.in(Path.of(System.getProperty("candour.test.dist")));
+      System.setProperty(
+          "candour.test.server", ServerEdition.ofThisJava().jar(installation).toString());
       Bootstrap bootstrap =
-          Bootstrap.prepare(
-              new LauncherSettings(properties, System.getenv()),
-              Installation.in(Path.of(System.getProperty("candour.test.dist"))));
+          Bootstrap.prepare(new LauncherSettings(properties, System.getenv()), installation);
       handOver(bootstrap, home);
       return bootstrap;
     } catch (StartupException e) {

@@ -94,8 +94,9 @@ class FailedStartIT {
   private Path distWithoutPages() throws IOException {
     Path broken = distWithoutLibraries();
     Path shipped = dist().resolve("lib");
-    Files.createSymbolicLink(
-        broken.resolve("lib/payara-micro.jar"), shipped.resolve("payara-micro.jar"));
+    for (String server : List.of("payara-micro-6.jar", "payara-micro-7.jar")) {
+      Files.createSymbolicLink(broken.resolve("lib").resolve(server), shipped.resolve(server));
+    }
     Files.createSymbolicLink(
         broken.resolve("lib/candour/WEB-INF/classes"), shipped.resolve("candour/WEB-INF/classes"));
     Files.createSymbolicLink(broken.resolve("lib/third-party"), shipped.resolve("third-party"));

@@ -74,6 +74,8 @@ public final class DocxWriter {
         "org.apache.velocity.runtime.resource.loader.ClasspathResourceLoader");
     set.setProperty("resource.loader.class.cache", "true");
     set.setProperty("runtime.strict_mode.enable", "true");
+    set.setProperty("runtime.strict_math", "true");
+    set.setProperty("runtime.deprecation.warn", "false"); // when on, it warns that it is on
     set.setProperty("parser.space_gobbling", "structured");
     return set;
   }

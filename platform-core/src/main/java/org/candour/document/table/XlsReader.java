@@ -155,7 +155,7 @@ final class XlsReader {
       return flag.isError() ? error(flag.getErrorValue()) : bool(flag.getBooleanValue());
     } else if (cell instanceof FormulaRecord formula) {
       lastFormula = formula;
-      return switch (formula.getCachedResultTypeEnum()) {
+      return switch (formula.getCachedResultType()) {
         case NUMERIC -> number(cell, formula.getValue());
         case BOOLEAN -> bool(formula.getCachedBooleanValue());
         case ERROR -> error(formula.getCachedErrorValue());

@@ -7,6 +7,7 @@ import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import org.apache.poi.ss.usermodel.Comment;
 import org.apache.poi.ss.usermodel.DateUtil;
 import org.apache.poi.ss.usermodel.FillPatternType;
 import org.apache.poi.ss.util.CellRangeAddress;
@@ -16,7 +17,6 @@ import org.apache.poi.xssf.model.SharedStrings;
 import org.apache.poi.xssf.model.StylesTable;
 import org.apache.poi.xssf.usermodel.XSSFCellStyle;
 import org.apache.poi.xssf.usermodel.XSSFColor;
-import org.apache.poi.xssf.usermodel.XSSFComment;
 import org.candour.document.office.ZipContainer;
 import org.jspecify.annotations.Nullable;
 import org.xml.sax.Attributes;
@@ -219,8 +219,7 @@ final class XlsxSheetHandler extends XMLFilterImpl
   }
 
   @Override
-  public void cell(
-      @Nullable String reference, @Nullable String stored, @Nullable XSSFComment comment) {
+  public void cell(@Nullable String reference, @Nullable String stored, @Nullable Comment comment) {
     value = stored;
   }
 

@@ -88,6 +88,7 @@ public class TemplateRenderer {
     set.setProperty("resource.default_encoding", "UTF-8");
     set.setProperty("runtime.strict_mode.enable", "true");
     set.setProperty("runtime.strict_math", "true");
+    set.setProperty("runtime.deprecation.warn", "false"); // when on, it warns that it is on
     set.setProperty("velocimacro.arguments.strict", "true");
     set.setProperty("velocimacro.max_depth", "60"); // the policy editor nests its controls
     set.setProperty("velocimacro.inline.allow", "false");
