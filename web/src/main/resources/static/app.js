@@ -8,11 +8,20 @@ initMoj()
 const back = document.getElementById('main-content')?.dataset.back
 if (back) history.replaceState(null, '', back)
 
-// a file that is too large is told before it is sent
+// Files are checked before they are sent, because the proxy's refusal would lose the rest of the form.
+const uploadError = (files, { largest, maxFiles = Infinity, maxTotal = Infinity }) => {
+  const megabytes = bytes => `${Math.ceil(bytes / 2 ** 20)} MB`
+  const large = files.find(file => file.size > Number(largest))
+  const total = files.reduce((sum, file) => sum + file.size, 0)
+  if (large) return `“${large.name}” is too large. Select a file of up to ${megabytes(largest)}.`
+  if (files.length > Number(maxFiles)) return `Select up to ${maxFiles} files.`
+  if (total > Number(maxTotal)) return `These files total ${megabytes(total)}. Attach up to ${megabytes(maxTotal)} at a time.`
+  return ''
+}
 for (const field of document.querySelectorAll('input[type=file][data-largest]')) {
   const look = () => {
-    const large = [...field.files].find(file => file.size > Number(field.dataset.largest))
-    field.setCustomValidity(large ? `“${large.name}” is too large. Nothing was sent.` : '')
+    const error = uploadError([...field.files], field.dataset)
+    field.setCustomValidity(error && `${error} Nothing was sent.`)
     return field.reportValidity()
   }
   field.addEventListener('change', look)

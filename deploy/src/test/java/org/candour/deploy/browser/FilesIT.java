@@ -9,12 +9,15 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Files of a case")
 @Tag("long")
@@ -82,6 +85,34 @@ class FilesIT extends BrowserTest {
     Download pack = page.waitForDownload(() -> page.getByText("Download the PDF").click());
     assertEquals(
         "%PDF", new String(Files.readAllBytes(pack.path()), 0, 4, StandardCharsets.ISO_8859_1));
+  }
+
+  @Test
+  void that_together_exceed_the_limit_are_not_sent_and_the_form_is_kept(@TempDir Path folder)
+      throws IOException {
+    Path[] large = {
+      folder.resolve("One.pdf"), folder.resolve("Two.pdf"), folder.resolve("Three.pdf")
+    };
+    for (Path file : large) {
+      try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+        sparse.setLength(42L << 20);
+      }
+    }
+    Page page = page();
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    page.navigate(referred(v) + "/files");
+    page.locator("#to").selectOption(new SelectOption().setIndex(1));
+    String to = page.locator("#to").inputValue();
+
+    page.locator("#files").setInputFiles(large);
+    page.locator("#attach").evaluate("form => form.requestSubmit()");
+
+    assertEquals(
+        "These files total 126 MB. Attach up to 100 MB at a time. Nothing was sent.",
+        page.locator("#files").evaluate("field => field.validationMessage"));
+    assertEquals(to, page.locator("#to").inputValue());
+    sends(v, file("Small.pdf", PDF));
+    v.assertShows("Your files have been attached");
   }
 
   @Test

@@ -18,7 +18,8 @@ import org.candour.web.common.form.Question;
  * @param targets what a file can be attached to; empty for a meeting
  * @param replaces the file being replaced by a new version, if any
  * @param maxSize the maximum file size, formatted
- * @param maxBytes the same limit in bytes, for the client-side check
+ * @param maxBytes the same limit in bytes, for the client-side check. That also applies it to the
+ *     total, because the proxy's limit on a request is only a little higher
  * @param attached the names of the files that were accepted when others were rejected
  */
 public record FilesPage(

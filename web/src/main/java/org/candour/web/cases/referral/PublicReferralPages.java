@@ -25,7 +25,13 @@ public record PublicReferralPages(String partnership, OpenReferralForm open) {
   public record Start(List<OptionCard> types, String signIn, String telephone, String warning) {}
 
   /** View model of the check page, which also takes the files. */
-  public record Check(ReferralCheckPage answers, String email, String fileHint, String telephone) {}
+  public record Check(
+      ReferralCheckPage answers,
+      String email,
+      String fileHint,
+      long maxFileBytes,
+      int maxFiles,
+      String telephone) {}
 
   /** View model of the receipt. */
   public record Receipt(
@@ -78,6 +84,8 @@ public record PublicReferralPages(String partnership, OpenReferralForm open) {
                 + " files of "
                 + FileSize.format(open.largestFile())
                 + " each, such as Word or PDF. Select them all at once",
+            open.largestFile(),
+            ReferralFileStore.MAX_FILES,
             open.telephone()));
   }
 

@@ -71,7 +71,7 @@ class FilesPageTest {
     assertTrue(empty.contains("No files have been attached yet"), empty);
     assertTrue(empty.contains("enctype=\"multipart/form-data\""), empty);
     assertTrue(empty.contains("The whole case"), empty);
-    assertTrue(empty.contains("up to 100 MB each"), empty);
+    assertTrue(empty.contains("up to 100 MB at a time"), empty);
     FileView first = file(3, "First.pdf", FileView.State.OPENS);
     String page =
         page(
