@@ -124,8 +124,7 @@ public class StartupInitialiser {
         .map(PartnershipId::new)
         .filter(provisioner::open)
         .forEach(partnership -> LOG.info(() -> "opened " + partnership));
-    list("candour.operators").stream()
-        .map(InitialAdministrator::of)
+    InitialAdministrator.configured(this::list).stream()
         .collect(Collectors.groupingBy(InitialAdministrator::partnership))
         .forEach(this::appoint);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.candour.config.BundledFrameworks;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.domain.framework.Framework;
@@ -11,6 +12,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The first operator of a partnership")
 class InitialAdministratorTest {
@@ -20,6 +23,15 @@ class InitialAdministratorTest {
         new InitialAdministrator(
             new PartnershipId("northshire"), new PersonId("auth0|8f14"), "Ann Carter"),
         InitialAdministrator.of(" northshire=auth0|8f14 Ann Carter "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"candour.first-users", "candour.operators"})
+  void is_read_from_the_setting_under_either_name(String setting) {
+    assertEquals(
+        List.of(InitialAdministrator.of("northshire=8f14")),
+        InitialAdministrator.configured(
+            name -> name.equals(setting) ? List.of("northshire=8f14") : List.of()));
   }
 
   @Test
