@@ -24,6 +24,17 @@ tests:
             exp_annotations: { summary: "A health check is failing." }
   - interval: 1m
     input_series:
+      - { series: 'candour_check_up{check="issuer"}', values: 1 0 1 0x10 }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: CandourSignInDown, exp_alerts: [] }
+      - { eval_time: 6m, alertname: CandourCheckFailing, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: CandourSignInDown
+        exp_alerts:
+          - exp_labels: { severity: critical, check: issuer }
+            exp_annotations: { summary: "No one can sign in: the OIDC provider is not answering." }
+  - interval: 1m
+    input_series:
       - { series: 'candour_request_duration_seconds_count{status="5xx"}', values: 0+60x200 }
     alert_rule_test:
       - { eval_time: 0m, alertname: CandourHighErrorRate, exp_alerts: [] }

@@ -7,10 +7,15 @@ groups:
         labels: { severity: critical }
         annotations: { summary: "A node is not answering." }
       - alert: CandourCheckFailing
-        expr: 'candour_check_up == 0'
+        expr: 'candour_check_up{check!="issuer"} == 0'
         for: 1m
         labels: { severity: critical }
         annotations: { summary: "A health check is failing." }
+      - alert: CandourSignInDown
+        expr: 'candour_check_up{check="issuer"} == 0'
+        for: 2m
+        labels: { severity: critical }
+        annotations: { summary: "No one can sign in: the OIDC provider is not answering." }
       - alert: CandourHighErrorRate
         expr: 'sum(rate(candour_request_duration_seconds_count{status="5xx"}[5m])) > 0.1'
         for: 5m

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.candour.deploy.check.CheckResult;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.settings.StartupException;
 
@@ -25,7 +26,11 @@ final class ApplicationBridge {
           ApplicationTools.class.getName(),
           ApplicationTools.class,
           DatabaseLogin.class.getName(),
-          DatabaseLogin.class);
+          DatabaseLogin.class,
+          CheckResult.class.getName(),
+          CheckResult.class,
+          CheckResult.Status.class.getName(),
+          CheckResult.Status.class);
 
   /** Work that uses the tools. They are valid only until it returns. */
   @FunctionalInterface
@@ -41,7 +46,7 @@ final class ApplicationBridge {
     return call(installation, List.of(), task);
   }
 
-  /** Like {@link #call}, for a task that opens the store. */
+  /** Like {@link #call}, for a task that opens the store or sends email. */
   static <T> T callWithPersistence(Installation installation, Task<T> task)
       throws StartupException, IOException, ApplicationToolException {
     try (ServerLibraries libraries = new ServerLibraries()) {

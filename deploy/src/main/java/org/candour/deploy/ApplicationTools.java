@@ -4,14 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.candour.deploy.check.CheckResult;
 import org.candour.deploy.database.DatabaseLogin;
 
 /**
  * The application code that the launcher runs outside the server, through {@link
  * ApplicationBridge}. Methods that return an {@code int} return the command's exit code.
  *
- * <p>Calls cross a class loader boundary, so signatures use only JDK types and {@link
- * DatabaseLogin}.
+ * <p>Calls cross a class loader boundary, so signatures use only JDK types, {@link DatabaseLogin}
+ * and {@link CheckResult}.
  */
 public interface ApplicationTools extends AutoCloseable {
   /**
@@ -74,6 +76,18 @@ public interface ApplicationTools extends AutoCloseable {
 
   /** Runs the {@code add-organisation} command, with its settings by name. */
   int addOrganisation(List<String> arguments, Map<String, String> settings);
+
+  /**
+   * Returns a check of each service that the application connects to, by name. Needs {@link
+   * ApplicationBridge#callWithPersistence}.
+   *
+   * @param recipient an address to send a test email to
+   */
+  Map<String, Callable<CheckResult>> serviceChecks(
+      Map<String, String> settings, Path home, Optional<String> recipient);
+
+  /** Returns a warning if LibreOffice would run with access to the network. */
+  Optional<String> converterWarning(Map<String, String> fileSettings);
 
   /** Returns the known word that the input is probably a misspelling of. */
   Optional<String> suggestSpelling(String input, List<String> known);

@@ -1,5 +1,6 @@
 package org.candour.deploy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.MailSettings;
 import org.candour.deploy.settings.OutboxRetentionSettings;
+import org.candour.deploy.settings.SafeguardSettings;
 import org.candour.deploy.settings.StartupException;
 import org.candour.deploy.settings.TreeHeadSettings;
 import org.candour.deploy.settings.WebhookSettings;
@@ -56,12 +58,25 @@ public final class Bootstrap implements AutoCloseable {
     try {
       TreeHeadSettings heads = TreeHeadSettings.fromSettings(settings, home);
       FileSettings files = FileSettings.fromSettings(settings, home);
+      if (SafeguardSettings.isProduction(settings)) {
+        warnAboutConverter(installation, files);
+      }
       MigratedDatabase storage = MigratedDatabase.openToServe(settings, installation, home);
       ahead.putAll(demoMode.join());
       return new Bootstrap(home, storage, ahead, heads, files);
     } catch (StartupException | RuntimeException e) {
       home.close();
       throw e;
+    }
+  }
+
+  private static void warnAboutConverter(Installation installation, FileSettings files)
+      throws StartupException {
+    try {
+      ApplicationBridge.call(installation, tools -> tools.converterWarning(files.others()))
+          .ifPresent(warning -> System.err.println("Warning: " + warning));
+    } catch (ApplicationToolException | IOException e) {
+      System.err.println("Warning: LibreOffice could not be checked: " + e.getMessage());
     }
   }
 

@@ -19,7 +19,7 @@ record DatabaseServerCheck(Connection owner) {
     checkTriggersAllowed();
   }
 
-  private void checkVersion() throws SQLException {
+  void checkVersion() throws SQLException {
     DatabaseMetaData data = owner.getMetaData();
     boolean mariaDb = data.getDatabaseProductVersion().contains("MariaDB");
     int[] least = mariaDb ? new int[] {11, 4} : new int[] {8, 4};
@@ -48,7 +48,7 @@ record DatabaseServerCheck(Connection owner) {
     }
   }
 
-  private boolean isEnabled(String variable) {
+  boolean isEnabled(String variable) {
     return new Sql(owner)
             .query(
                 "show global variables like '" + variable + "'", row -> row.getString(2), List.of())

@@ -95,14 +95,18 @@ record RuntimeUserProvisioner(Connection owner, String address, String user, Str
     }
   }
 
+  /** Returns the current user's global and database-wide privileges. */
+  static List<String> broadGrants(Sql sql) {
+    return sql.query(
+        "select privilege_type from information_schema.user_privileges"
+            + " where privilege_type <> 'USAGE' union all select privilege_type"
+            + " from information_schema.schema_privileges where table_schema = database()",
+        row -> row.getString(1),
+        List.of());
+  }
+
   private void rejectBroadGrants(Sql sql) {
-    List<String> wide =
-        sql.query(
-            "select privilege_type from information_schema.user_privileges"
-                + " where privilege_type <> 'USAGE' union all select privilege_type"
-                + " from information_schema.schema_privileges where table_schema = database()",
-            row -> row.getString(1),
-            List.of());
+    List<String> wide = broadGrants(sql);
     if (!wide.isEmpty()) {
       throw new IllegalStateException(
           "The runtime user "

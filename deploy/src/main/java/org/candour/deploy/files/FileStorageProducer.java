@@ -5,18 +5,10 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
-import org.candour.application.cases.files.ClamAvClient;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.application.common.store.files.ChunkStore;
-import org.candour.document.convert.OfficeConverter;
-import org.candour.persistence.s3.S3ChunkStore;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -25,8 +17,6 @@ import org.eclipse.microprofile.config.Config;
  */
 @SingletonBean
 public class FileStorageProducer {
-  private static final long MEGABYTE = 1024L * 1024;
-
   private final Config config;
 
   @Inject
@@ -39,53 +29,11 @@ public class FileStorageProducer {
   FileStorageConfig vault() {
     try {
       FileKeys keys = FileKeys.read(Path.of(config.getValue("candour.files.key", String.class)));
+      FileServices services = new FileServices(name -> config.getOptionalValue(name, String.class));
       return new FileStorageConfig(
-          keys,
-          setting("store").map(this::bucket),
-          setting("scanner").map(FileStorageProducer::scanner),
-          setting("largest")
-              .map(megabytes -> Long.parseLong(megabytes) * MEGABYTE)
-              .orElse(FileStorageConfig.DEFAULT_MAX_SIZE),
-          converter());
+          keys, services.store(), services.scanner(), services.largest(), services.converter());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private Optional<OfficeConverter> converter() {
-    Duration timeLimit =
-        setting("converter.seconds")
-            .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
-            .orElse(OfficeConverter.DEFAULT_TIME_LIMIT);
-    Optional<String> program = setting("converter");
-    return program.isEmpty()
-        ? OfficeConverter.installed(timeLimit)
-        : program
-            .filter(path -> !path.equals("none"))
-            .map(path -> new OfficeConverter(Path.of(path), timeLimit));
-  }
-
-  private Optional<String> setting(String name) {
-    return config.getOptionalValue("candour.files." + name, String.class);
-  }
-
-  private ChunkStore bucket(String address) {
-    URI url = URI.create(address);
-    String region = requiredSetting("store.region");
-    return setting("store.credentials").filter("instance"::equals).isPresent()
-        ? S3ChunkStore.withInstanceRole(url, region)
-        : S3ChunkStore.withKeys(
-            url, region, requiredSetting("store.id"), requiredSetting("store.secret"));
-  }
-
-  private String requiredSetting(String name) {
-    return config.getValue("candour.files." + name, String.class);
-  }
-
-  private static ClamAvClient scanner(String address) {
-    int colon = address.lastIndexOf(':');
-    return new ClamAvClient(
-        InetSocketAddress.createUnresolved(
-            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
   }
 }

@@ -73,6 +73,7 @@ public class PrometheusNodeMetrics {
   private final MetricsJob metrics;
   private final EnvironmentChecks checks;
   private final FileServicesCheckJob fileServices;
+  private final SignInCheckJob signIn;
   private final JobScheduler jobs;
   private final AssessmentCache assessments;
   private @Nullable HTTPServer server;
@@ -85,6 +86,7 @@ public class PrometheusNodeMetrics {
       MetricsJob metrics,
       EnvironmentChecks checks,
       FileServicesCheckJob fileServices,
+      SignInCheckJob signIn,
       JobScheduler jobs,
       ReferenceDataCache cache) {
     this.assessments = cache.assessments();
@@ -95,6 +97,7 @@ public class PrometheusNodeMetrics {
     this.metrics = metrics;
     this.checks = checks;
     this.fileServices = fileServices;
+    this.signIn = signIn;
   }
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
@@ -181,7 +184,7 @@ public class PrometheusNodeMetrics {
   private void registerNodeGauges() {
     Consumer<GaugeWithCallback.Callback> results =
         callback ->
-            Stream.of(checks.results(), fileServices.results())
+            Stream.of(checks.results(), fileServices.results(), signIn.results())
                 .forEach(each -> each.forEach((check, up) -> callback.call(up ? 1 : 0, check)));
     gauge("candour_check_up", "Health checks: 1 passing, 0 failing.", "check", results);
     gauge(

@@ -64,7 +64,7 @@ public class MailJob implements Job {
     this.mailService = mailService;
     this.learningService = learningService;
     this.clock = clock;
-    this.server = SmtpServerConfig.of(config);
+    this.server = SmtpServerConfig.of(name -> config.getOptionalValue(name, String.class));
     this.rate =
         config
             .getOptionalValue("candour.mail.rate", Integer.class)

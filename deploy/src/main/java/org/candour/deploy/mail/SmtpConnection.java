@@ -1,11 +1,13 @@
 package org.candour.deploy.mail;
 
 import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.UnsupportedEncodingException;
 import java.util.Optional;
@@ -75,6 +77,19 @@ final class SmtpConnection implements AutoCloseable {
       LOG.warning(() -> "An email was not accepted (" + failure + "): " + replyCode(e));
       return Optional.of(failure);
     }
+  }
+
+  /** Sends an email that shows an operator that delivery works. */
+  void sendTest(InternetAddress recipient) throws MessagingException {
+    MimeMessage message = new MimeMessage(session);
+    message.setFrom(server.from());
+    message.setRecipient(Message.RecipientType.TO, recipient);
+    message.setSubject("Test email from Candour");
+    message.setHeader("Auto-Submitted", "auto-generated");
+    message.setText(
+        "Candour at " + server.service() + " can send email. You do not need to do anything.");
+    message.saveChanges();
+    transport.sendMessage(message, message.getAllRecipients());
   }
 
   /**

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Function;
 import javax.net.ssl.SSLSocketFactory;
-import org.eclipse.microprofile.config.Config;
 
 /**
  * The SMTP server settings.
@@ -44,11 +43,11 @@ public record SmtpServerConfig(
     }
   }
 
-  private static Login login(String user, Config config) {
+  private static Login login(String user, Function<String, Optional<String>> settings) {
     Function<String, String> oauth =
-        name -> config.getValue("candour.mail.oauth." + name, String.class);
-    if (config.getOptionalValue("candour.mail.oauth.url", String.class).isEmpty()) {
-      return new Login(user, config.getValue("candour.mail.password", String.class));
+        name -> settings.apply("candour.mail.oauth." + name).orElseThrow();
+    if (settings.apply("candour.mail.oauth.url").isEmpty()) {
+      return new Login(user, settings.apply("candour.mail.password").orElseThrow());
     }
     return new Login(
         user,
@@ -62,21 +61,20 @@ public record SmtpServerConfig(
                 TIMEOUT)));
   }
 
-  /** Reads the settings, or returns empty if no mail server is configured. */
-  static Optional<SmtpServerConfig> of(Config config) {
-    return config
-        .getOptionalValue("candour.mail.host", String.class)
+  /** Reads the validated settings, or returns empty if no mail server is configured. */
+  static Optional<SmtpServerConfig> of(Function<String, Optional<String>> settings) {
+    Function<String, String> required = name -> settings.apply(name).orElseThrow();
+    return settings
+        .apply("candour.mail.host")
         .map(
             host ->
                 new SmtpServerConfig(
                     host,
-                    config.getValue("candour.mail.port", Integer.class),
-                    config.getValue("candour.mail.encryption", String.class),
-                    config
-                        .getOptionalValue("candour.mail.user", String.class)
-                        .map(user -> login(user, config)),
-                    config.getValue("candour.mail.from", String.class),
-                    URI.create(config.getValue("candour.address.public", String.class)),
+                    Integer.parseInt(required.apply("candour.mail.port")),
+                    required.apply("candour.mail.encryption"),
+                    settings.apply("candour.mail.user").map(user -> login(user, settings)),
+                    required.apply("candour.mail.from"),
+                    URI.create(required.apply("candour.address.public")),
                     TIMEOUT));
   }
 

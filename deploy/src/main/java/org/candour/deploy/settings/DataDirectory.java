@@ -112,7 +112,8 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static void refuseTemporary(Path folder) throws StartupException {
+  /** Fails if the directory, given as an absolute path, is inside the temporary directory. */
+  public static void refuseTemporary(Path folder) throws StartupException {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().normalize();
     if (folder.startsWith(temporary)) {
       throw new StartupException(

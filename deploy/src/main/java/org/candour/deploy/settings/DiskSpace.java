@@ -32,6 +32,11 @@ public record DiskSpace(Path folder) {
     return free() < MINIMUM_BYTES;
   }
 
+  /** Returns whether the operator should be warned. */
+  public boolean isLow() {
+    return free() < WARNING_BYTES;
+  }
+
   /** Fails startup if the disk is full, and warns if it is nearly full. */
   public void requireFreeSpace() throws StartupException {
     long free = free();

@@ -5,11 +5,11 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 
 /** Explains a file system error to an operator. */
-final class FileErrors {
+public final class FileErrors {
   private FileErrors() {}
 
   /** Returns the reason as a clause. The common exceptions have only a path as their message. */
-  static String reason(Exception e) {
+  public static String reason(Exception e) {
     if (e instanceof NoSuchFileException) {
       return "it does not exist";
     }

@@ -30,6 +30,12 @@ public record FileSettings(Path key, Map<String, String> others) {
   /** Validates the settings and ensures that the key exists. */
   public static FileSettings fromSettings(LauncherSettings settings, DataDirectory home)
       throws StartupException {
+    Map<String, String> others = validated(settings);
+    return new FileSettings(key(settings, home), others);
+  }
+
+  /** Validates and returns the settings other than the key. */
+  public static Map<String, String> validated(LauncherSettings settings) throws StartupException {
     Map<String, String> others = new HashMap<>();
     matching(settings, LARGEST, "[1-9][0-9]{0,2}", "a number of megabytes from 1 to 999")
         .ifPresent(value -> others.put(LARGEST, value));
@@ -63,7 +69,7 @@ public record FileSettings(Path key, Map<String, String> others) {
         others.put(name, settings.require(name, STORE));
       }
     }
-    return new FileSettings(key(settings, home), Map.copyOf(others));
+    return Map.copyOf(others);
   }
 
   /** Returns the settings as application properties. */
@@ -93,10 +99,20 @@ public record FileSettings(Path key, Map<String, String> others) {
     boolean named = settings.find(KEY).isPresent();
     home.folder("keys");
     Path file = keyPath(settings, home.folder());
-    try {
-      if (!named && !Files.exists(file)) {
+    if (!named && !Files.exists(file)) {
+      try {
         generateKey(file);
+      } catch (IOException e) {
+        throw new StartupException(
+            "The file encryption key " + file + " cannot be created: " + FileErrors.reason(e), e);
       }
+    }
+    return validateKey(file);
+  }
+
+  /** Fails unless the file holds an encryption key that other users cannot read. */
+  public static Path validateKey(Path file) throws StartupException {
+    try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new StartupException(
             "Any user on this host can read the key in "

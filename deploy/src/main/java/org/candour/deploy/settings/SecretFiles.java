@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads secrets from files: {@code NAME.file} names a file that holds the setting {@code NAME}. */
-final class SecretFiles {
+public final class SecretFiles {
   static final String SUFFIX = ".file";
 
-  static final Set<String> SECRETS =
+  /** The settings that hold secrets. */
+  public static final Set<String> SECRETS =
       Set.of(
           "candour.db.owner.password",
           "candour.db.password",
@@ -32,12 +33,18 @@ final class SecretFiles {
   static Map<String, String> read(LauncherSettings settings) throws StartupException {
     Map<String, String> secrets = new HashMap<>();
     for (String name : SECRETS) {
-      Optional<String> file = settings.find(name + SUFFIX);
-      if (file.isPresent()) {
-        secrets.put(name, read(name + SUFFIX, Path.of(file.get())));
-      }
+      read(settings, name).ifPresent(secret -> secrets.put(name, secret));
     }
     return secrets;
+  }
+
+  /** Returns one secret, if it is given as a file. */
+  public static Optional<String> read(LauncherSettings settings, String name)
+      throws StartupException {
+    Optional<String> file = settings.find(name + SUFFIX);
+    return file.isEmpty()
+        ? Optional.empty()
+        : Optional.of(read(name + SUFFIX, Path.of(file.get())));
   }
 
   static String read(String setting, Path file) throws StartupException {

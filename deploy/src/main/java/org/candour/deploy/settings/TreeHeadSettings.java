@@ -55,7 +55,8 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
         "candour.heads.seconds", Integer.toString(seconds));
   }
 
-  private static int seconds(LauncherSettings settings) throws StartupException {
+  /** Validates and returns the signing interval. */
+  public static int seconds(LauncherSettings settings) throws StartupException {
     String value = settings.find("candour.heads.seconds").orElse(Integer.toString(DEFAULT_SECONDS));
     if (!value.matches("[0-9]{1,4}")
         || Integer.parseInt(value) < 1
@@ -82,7 +83,8 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
     }
   }
 
-  private static Path validateConfiguredKey(Path file) throws StartupException {
+  /** Fails unless the file holds a signing key that other users cannot read. */
+  public static Path validateConfiguredKey(Path file) throws StartupException {
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new StartupException(

@@ -9,13 +9,18 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.people.RecoveryService;
 import org.candour.config.cli.PolicyCommand;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.ApplicationTools;
 import org.candour.deploy.admin.RecoveryTool;
+import org.candour.deploy.check.CheckResult;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.files.FileServices;
+import org.candour.deploy.health.FileServiceChecks;
+import org.candour.deploy.health.ServiceChecks;
 import org.candour.deploy.signin.OrganisationTool;
 import org.candour.domain.rule.SpellingSuggester;
 import org.candour.persistence.AuditTrailCheckCommand;
@@ -176,6 +181,17 @@ public final class ApplicationEntryPoint implements ApplicationTools {
   @Override
   public int addOrganisation(List<String> arguments, Map<String, String> settings) {
     return OrganisationTool.run(List.copyOf(arguments), Map.copyOf(settings), System.out);
+  }
+
+  @Override
+  public Map<String, Callable<CheckResult>> serviceChecks(
+      Map<String, String> settings, Path home, Optional<String> recipient) {
+    return new ServiceChecks(settings, home, recipient).all();
+  }
+
+  @Override
+  public Optional<String> converterWarning(Map<String, String> fileSettings) {
+    return FileServices.of(fileSettings).converter().flatMap(FileServiceChecks::networkWarning);
   }
 
   @Override

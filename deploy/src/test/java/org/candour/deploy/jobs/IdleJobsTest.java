@@ -86,7 +86,8 @@ class IdleJobsTest {
   private static final TenantUser HANNAH = new TenantUser(KENT, new PersonId("hannah"));
 
   /** These jobs never look at a partnership's data. */
-  private static final Set<String> NOT_PER_PARTNERSHIP = Set.of("FileServicesCheckJob");
+  private static final Set<String> NOT_PER_PARTNERSHIP =
+      Set.of("FileServicesCheckJob", "SignInCheckJob");
 
   private static final Map<String, Runnable> JOBS = new LinkedHashMap<>();
   private static InstallationFixture own;
@@ -215,7 +216,7 @@ class IdleJobsTest {
             "candour.mail.host",
             "127.0.0.1",
             "candour.mail.port",
-            mailServer.getSmtp().getPort(),
+            Integer.toString(mailServer.getSmtp().getPort()),
             "candour.mail.encryption",
             "none",
             "candour.mail.from",

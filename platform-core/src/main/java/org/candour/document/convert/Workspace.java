@@ -52,6 +52,10 @@ final class Workspace implements AutoCloseable {
     this.folder = folder;
   }
 
+  static boolean isolatesNetwork() {
+    return !NetworkIsolation.COMMAND.isEmpty();
+  }
+
   static Workspace create(Path program) throws IOException {
     Path folder = Files.createTempDirectory(PREFIX + ProcessHandle.current().pid() + "-");
     removeAbandoned(Objects.requireNonNull(folder.getParent()));

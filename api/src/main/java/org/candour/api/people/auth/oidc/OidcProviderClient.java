@@ -89,6 +89,12 @@ final class OidcProviderClient {
 
   /** Exchanges an authorisation code for an ID token. */
   JWT redeem(AuthorizationCode code, OidcLoginAttempt attempt) throws LoginFailedException {
+    return token(requestTokens(code, attempt));
+  }
+
+  /** Returns the provider's answer to an authorisation code, which may be a refusal. */
+  TokenResponse requestTokens(AuthorizationCode code, OidcLoginAttempt attempt)
+      throws LoginFailedException {
     HTTPRequest request =
         new TokenRequest.Builder(
                 metadata.getTokenEndpointURI(),
@@ -105,7 +111,7 @@ final class OidcProviderClient {
         throw new LoginFailedException(
             Why.SILENT, "the issuer's token endpoint responded with " + response.getStatusCode());
       }
-      return token(OIDCTokenResponseParser.parse(response));
+      return OIDCTokenResponseParser.parse(response);
     } catch (IOException e) {
       throw new LoginFailedException(Why.SILENT, "the issuer's token endpoint did not respond", e);
     } catch (ParseException e) {
@@ -142,12 +148,14 @@ final class OidcProviderClient {
     return token;
   }
 
+  static DefaultResourceRetriever keyRetriever() {
+    return new DefaultResourceRetriever(CONNECT_MS, READ_MS, MAX_JWKS_BYTES);
+  }
+
   private static JWKSource<SecurityContext> keys(OIDCProviderMetadata metadata)
       throws LoginFailedException {
     try {
-      return JWKSourceBuilder.create(
-              metadata.getJWKSetURI().toURL(),
-              new DefaultResourceRetriever(CONNECT_MS, READ_MS, MAX_JWKS_BYTES))
+      return JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), keyRetriever())
           .retrying(true)
           .build();
     } catch (MalformedURLException e) {

@@ -32,13 +32,22 @@ record OidcSettings(
     Duration fresh =
         config.getOptionalValue("candour.sign-in.fresh", Duration.class).orElse(limits.idle());
     return Optional.of(
-        new OidcSettings(
+        of(
             config.getValue("mp.jwt.verify.issuer", String.class),
             client.get(),
             config.getValue("candour.sign-in.secret", String.class),
-            required(address, "/sign-in/back"),
-            required(address, "/signed-out"),
+            required(address, "/"),
             fresh));
+  }
+
+  static OidcSettings of(String issuer, String client, String secret, URI service, Duration fresh) {
+    return new OidcSettings(
+        issuer,
+        client,
+        secret,
+        service.resolve("/sign-in/back"),
+        service.resolve("/signed-out"),
+        fresh);
   }
 
   private static URI required(PublicUrl address, String path) {

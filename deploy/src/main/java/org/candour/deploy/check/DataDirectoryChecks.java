@@ -1,0 +1,149 @@
+package org.candour.deploy.check;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.DiskSpace;
+import org.candour.deploy.settings.FileErrors;
+import org.candour.deploy.settings.FileSettings;
+import org.candour.deploy.settings.LastBackup;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+import org.candour.deploy.settings.TreeHeadSettings;
+
+/**
+ * Checks of what the service keeps on this host. Unlike startup, they create no directory or key
+ * and take no lock, so they can run beside the service.
+ */
+public record DataDirectoryChecks(LauncherSettings settings, Path home) {
+  private static final String BACKUP_KEY = "candour.backup.key";
+
+  /** The same as in the alert for a backup that has stopped. */
+  private static final Duration MAX_BACKUP_AGE = Duration.ofHours(26);
+
+  private static final long MEGABYTE = 1024L * 1024;
+
+  @FunctionalInterface
+  private interface KeyValidator {
+    void validate(Path file) throws StartupException;
+  }
+
+  /** Checks that the data and tree heads directories can be written, and the free space. */
+  public CheckResult directories() throws StartupException {
+    DataDirectory.refuseTemporary(home);
+    Path heads = TreeHeadSettings.folder(settings, home);
+    return CheckResult.combine(
+        heads.startsWith(home)
+            ? List.of(writable(home, "candour.home"), space())
+            : List.of(
+                writable(home, "candour.home"), space(), writable(heads, "candour.heads.folder")));
+  }
+
+  private static CheckResult writable(Path folder, String setting) {
+    String remedy = " Run this as the service's user, and check " + setting + ".";
+    if (!Files.exists(folder)) {
+      Path parent = folder;
+      while (!Files.exists(parent) && parent.getParent() != null) {
+        parent = parent.getParent();
+      }
+      return Files.isDirectory(parent) && Files.isWritable(parent)
+          ? CheckResult.warning(folder + " does not exist yet. The service creates it.")
+          : CheckResult.failure(folder + " cannot be created." + remedy);
+    }
+    try {
+      Path probe = Files.createTempFile(folder, ".check-", ".tmp");
+      try {
+        Files.readString(Files.writeString(probe, "check"));
+      } finally {
+        Files.delete(probe);
+      }
+      return CheckResult.ok(folder + " is writable.");
+    } catch (IOException e) {
+      return CheckResult.failure(
+          folder + " cannot be written: " + FileErrors.reason(e) + "." + remedy);
+    }
+  }
+
+  private CheckResult space() {
+    DiskSpace disk = new DiskSpace(home);
+    if (disk.free() == Long.MAX_VALUE) {
+      return CheckResult.warning("Its free space cannot be determined.");
+    }
+    String free = disk.free() / MEGABYTE + " MB is free.";
+    if (disk.isFull()) {
+      return CheckResult.failure("The disk is full: " + free + " Free some space.");
+    }
+    return disk.isLow()
+        ? CheckResult.warning("Only " + free + " Free some space soon.")
+        : CheckResult.ok(free);
+  }
+
+  /** Checks the key that encrypts attachments and the one that signs the audit trail. */
+  public CheckResult keys() {
+    return CheckResult.combine(
+        List.of(
+            key(
+                "candour.files.key",
+                FileSettings.keyPath(settings, home),
+                FileSettings::validateKey),
+            key(
+                "candour.heads.key",
+                TreeHeadSettings.keyPath(settings, home),
+                TreeHeadSettings::validateConfiguredKey)));
+  }
+
+  private CheckResult key(String setting, Path file, KeyValidator validator) {
+    if (settings.find(setting).isEmpty() && Files.notExists(file)) {
+      return CheckResult.warning(
+          file + " does not exist. Restore your copy, or a new key is made at the first start.");
+    }
+    try {
+      validator.validate(file);
+      return CheckResult.ok(file + " is valid.");
+    } catch (StartupException e) {
+      return CheckResult.failure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Checks the backup key and the age of the last backup. */
+  public CheckResult backups(Instant now) {
+    return CheckResult.combine(List.of(backupKey(), lastBackup(now)));
+  }
+
+  private CheckResult backupKey() {
+    String create = "Create a key with \"java -jar candour.jar backup-key FILE\"";
+    Optional<Path> file = settings.find(BACKUP_KEY).map(Path::of);
+    if (file.isEmpty()) {
+      return CheckResult.warning(
+          "Backups are not encrypted. " + create + ", and set " + BACKUP_KEY + ".");
+    }
+    String named = BACKUP_KEY + " names " + file.get();
+    try {
+      return Files.readAllBytes(file.get()).length == 0
+          ? CheckResult.failure(named + ", which is empty. Restore your copy.")
+          : CheckResult.ok("The backup key is readable.");
+    } catch (IOException e) {
+      return CheckResult.failure(
+          "%s, which cannot be read: %s. %s, or restore your copy."
+              .formatted(named, FileErrors.reason(e), create));
+    }
+  }
+
+  private CheckResult lastBackup(Instant now) {
+    Optional<Duration> age = new LastBackup(home).time().map(at -> Duration.between(at, now));
+    if (age.isEmpty()) {
+      return CheckResult.warning(
+          "No backup has been made with this data directory. Schedule one (see docs/backup.md).");
+    }
+    long hours = age.get().toHours();
+    String last = "The last backup was " + (hours < 2 ? "less than 2" : hours) + " hours ago.";
+    return age.get().compareTo(MAX_BACKUP_AGE) > 0
+        ? CheckResult.failure(last + " Run one now, and find why the schedule stopped.")
+        : CheckResult.ok(last);
+  }
+}

@@ -1,0 +1,93 @@
+package org.candour.deploy.health;
+
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.deploy.check.CheckResult;
+import org.candour.deploy.jobs.Job;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Tries the OIDC provider regularly, so that a sign-in outage shows in the metrics. It does not
+ * affect readiness: users who are signed in can carry on, and every node would fail together.
+ */
+@SingletonBean
+public class SignInCheckJob implements Job {
+  private static final Logger LOG = Logger.getLogger(SignInCheckJob.class.getName());
+  private static final String ISSUER = "issuer";
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private final SignInCheck check;
+  private final Map<String, Boolean> results = new ConcurrentHashMap<>();
+  private volatile CompletableFuture<?> running = CompletableFuture.completedFuture(null);
+
+  @Inject
+  public SignInCheckJob(Config config) {
+    this(new SignInCheck(name -> config.getOptionalValue(name, String.class)));
+  }
+
+  SignInCheckJob(SignInCheck check) {
+    this.check = check;
+  }
+
+  @Override
+  public String name() {
+    return "sign-in-check";
+  }
+
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public Duration initialDelay() {
+    return Duration.ZERO;
+  }
+
+  @Override
+  public boolean isEnabled() {
+    return check.hasProvider();
+  }
+
+  @Override
+  public void run() {
+    if (running.isDone()) {
+      running = start();
+    }
+  }
+
+  /** Uses a thread of its own, so that a provider that hangs does not hold up the other jobs. */
+  CompletableFuture<Void> start() {
+    return CompletableFuture.supplyAsync(check::availability, SignInCheckJob::inBackground)
+        .orTimeout(INTERVAL.toSeconds(), TimeUnit.SECONDS)
+        .exceptionally(
+            cause -> CheckResult.failure("The provider cannot be tried", cause, "Check its log."))
+        .thenAccept(this::record);
+  }
+
+  /** Returns whether the provider worked when it was last tried, or nothing before that. */
+  Map<String, Boolean> results() {
+    return Map.copyOf(results);
+  }
+
+  private void record(CheckResult result) {
+    boolean wasDown = Boolean.FALSE.equals(results.put(ISSUER, !result.failed()));
+    if (result.failed() && !wasDown) {
+      LOG.warning(() -> "No one can sign in. " + result.message());
+    } else if (!result.failed() && wasDown) {
+      LOG.info("The OIDC provider is answering again");
+    }
+  }
+
+  private static void inBackground(Runnable work) {
+    Thread thread = new Thread(work, "sign-in-check");
+    thread.setDaemon(true);
+    thread.start();
+  }
+}
