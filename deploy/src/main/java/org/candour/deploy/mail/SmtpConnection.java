@@ -26,8 +26,17 @@ final class SmtpConnection implements AutoCloseable {
 
   private static final String ABOUT_SIGN_IN = "53[045].*|.* 5\\.7\\.(30|57)";
 
-  /** Replies about the sender that some servers give only when a recipient is named. */
-  private static final String ABOUT_SENDER = ABOUT_SIGN_IN + "|.* 5\\.1\\.[78]";
+  /**
+   * Codes about the sender that some servers give only when a recipient is named: a bad sender
+   * address, or a security policy such as one on relaying. 5.7.13, 5.7.17 and 5.7.18 concern a
+   * mailbox that is disabled or has changed hands.
+   */
+  private static final String ABOUT_SENDER =
+      ABOUT_SIGN_IN + "|.* 5\\.(1\\.[78]|7\\.(?!1[378]$)\\d+)";
+
+  /** The same faults in the words of servers that give no enhanced code, such as Exim and qmail. */
+  private static final Pattern ABOUT_SENDER_IN_WORDS =
+      Pattern.compile("(?i)\\b(relay(ing)?|rcpthosts|sender|authenticat\\w+)\\b");
 
   private static final Logger LOG = Logger.getLogger(SmtpConnection.class.getName());
 
@@ -100,7 +109,7 @@ final class SmtpConnection implements AutoCloseable {
     if (failed instanceof SendFailedException send
         && send.getInvalidAddresses() != null
         && send.getInvalidAddresses().length > 0
-        && !replyCode(failed).matches(ABOUT_SENDER)) {
+        && !isAboutSender(failed)) {
       return MailFailure.REFUSED;
     }
     String code = replyCode(failed);
@@ -112,12 +121,25 @@ final class SmtpConnection implements AutoCloseable {
         : MailFailure.AWAY;
   }
 
+  private static boolean isAboutSender(MessagingException failed) {
+    String code = replyCode(failed);
+    String withoutAddresses = reply(failed).replaceAll("\\S+@\\S+", "");
+    return code.matches(ABOUT_SENDER)
+        || (code.matches("5\\d\\d( 5\\.0\\.0)?")
+            && ABOUT_SENDER_IN_WORDS.matcher(withoutAddresses).find());
+  }
+
   /** Returns the first reply code in the chain, without its text, which may quote an address. */
   static String replyCode(MessagingException failed) {
+    Matcher code = CODE.matcher(reply(failed));
+    return code.find() ? code.group().replace('-', ' ').strip() : "";
+  }
+
+  private static String reply(MessagingException failed) {
     for (Exception current = failed; current != null; current = next(current)) {
-      Matcher code = CODE.matcher(String.valueOf(current.getMessage()));
-      if (code.find()) {
-        return code.group().replace('-', ' ').strip();
+      String message = String.valueOf(current.getMessage());
+      if (CODE.matcher(message).find()) {
+        return message;
       }
     }
     return "";

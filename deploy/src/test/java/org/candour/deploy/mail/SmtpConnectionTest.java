@@ -53,6 +53,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.subethamail.smtp.MessageContext;
 import org.subethamail.smtp.MessageHandler;
 import org.subethamail.smtp.RejectException;
@@ -192,7 +194,7 @@ class SmtpConnectionTest {
   }
 
   /** A mail server that rejects an unknown recipient permanently and a full mailbox temporarily. */
-  private static final class RejectingHandler implements MessageHandler {
+  private static class RejectingHandler implements MessageHandler {
     private final List<String> taken;
 
     RejectingHandler(List<String> taken) {
@@ -258,6 +260,46 @@ class SmtpConnectionTest {
       assertTrue(relay.isOpen());
     } finally {
       choosy.stop();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          550 | 5.7.1 Unable to relay                                       | SENDER_REFUSED
+          554 | 5.7.1 <ann@example.org>: Relay access denied                | SENDER_REFUSED
+          550 | 5.7.64 TenantAttribution; Relay Access Denied               | SENDER_REFUSED
+          550 | relay not permitted                                         | SENDER_REFUSED
+          550 | Sender verify failed                                        | SENDER_REFUSED
+          553 | sorry, that domain isn't in my list of allowed rcpthosts    | SENDER_REFUSED
+          530 | 5.7.0 Authentication required                               | SIGN_IN_REFUSED
+          550 | 5.1.1 User unknown in relay recipient table                 | REFUSED
+          550 | 5.7.17 Mailbox owner has changed                            | REFUSED
+          550 | <relay@example.org> is not known here                       | REFUSED
+          """)
+  void whose_recipient_is_refused_is_retried_if_the_fault_is_the_senders(
+      int code, String text, MailFailure expected) throws Exception {
+    SMTPServer refusing =
+        SMTPServer.port(0)
+            .bindAddress(InetAddress.getLoopbackAddress())
+            .messageHandlerFactory(
+                context ->
+                    new RejectingHandler(List.of()) {
+                      @Override
+                      public void recipient(String recipient) throws RejectException {
+                        throw new RejectException(code, text);
+                      }
+                    })
+            .build();
+    refusing.start();
+    try (SmtpConnection relay =
+        SmtpConnection.connect(
+            server(refusing.getPortAllocated(), "none", Optional.empty()), none())) {
+      assertThat(relay.send(mail("ann@example.org", Optional.empty()))).contains(expected);
+    } finally {
+      refusing.stop();
     }
   }
 
