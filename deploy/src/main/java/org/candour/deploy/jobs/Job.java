@@ -8,6 +8,11 @@ import java.util.logging.Level;
  *
  * <p>A job runs on every node. One that must run on a single node at a time takes a lease in {@link
  * #run()}. Jobs share the scheduler's thread, so long work belongs on a worker of its own.
+ *
+ * <p>An idle run must not cost more as partnerships are added. For a queue, add a query to {@code
+ * PendingWorkRepository}. For work that follows from changes or the date, keep a {@code
+ * VisitSchedule} and return when the partnership is next due, as {@link SummaryJob} does. {@code
+ * IdleJobsTest} counts each job's statements, and fails until a new job is among them.
  */
 public interface Job {
   /** Returns the name used in the log. */
