@@ -116,11 +116,13 @@ public final class Candour {
         });
     StartupPlaceholderServer starting =
         shutdown.register(StartupPlaceholderServer.start(listening));
+    System.out.println("Preparing the database");
     Bootstrap bootstrap = shutdown.register(Bootstrap.prepare(settings, installation));
     bootstrap.applicationProperties().forEach(System::setProperty);
     Optional<JwksCachingProxy> issuerKeys =
         JwksCachingProxy.startIfNeeded(settings).map(shutdown::register);
     issuerKeys.ifPresent(keys -> System.setProperty(JwksCachingProxy.LOCATION, keys.location()));
+    System.out.println("Starting " + BuildInfo.ofThisBuild().describe() + " on " + edition);
     EmbeddedPayaraServer server =
         shutdown.register(
             EmbeddedPayaraServer.start(installation, bootstrap.home(), listening, logging));
@@ -134,7 +136,7 @@ public final class Candour {
         .info(BuildInfo.ofThisBuild().describe() + " has started on " + edition);
     issuerKeys.flatMap(JwksCachingProxy::check).ifPresent(System.err::println);
     warnings.forEach(System.err::println);
-    if (!Boolean.getBoolean(DemoMode.NAME)) {
+    if (!DemoMode.isOn()) {
       edition.productionWarning().ifPresent(text -> System.err.println("Warning: " + text));
     }
     shutdown.register(
@@ -145,8 +147,7 @@ public final class Candour {
         listenAddress -> System.out.println("  metrics URL: " + listenAddress.url("/metrics")));
   }
 
-  private static void printReadyMessage(StartupProbe probe, Duration taken, Bootstrap bootstrap)
-      throws StartupException {
+  private static void printReadyMessage(StartupProbe probe, Duration taken, Bootstrap bootstrap) {
     System.out.println();
     System.out.println("Candour is ready at " + probe.address().resolve("/"));
     System.out.println(
@@ -154,10 +155,8 @@ public final class Candour {
             + taken.toSeconds()
             + " seconds; its data is in "
             + bootstrap.home().folder());
-    String signIns = probe.demoUsers();
-    if (!signIns.isEmpty()) {
-      System.out.println("  sign in at " + probe.address() + " as one of these demo users:");
-      signIns.lines().forEach(line -> System.out.println("    " + line));
+    if (DemoMode.isOn()) {
+      System.out.println("  this is a demo: open it and choose a role, such as business manager");
     }
     System.out.println("  stop it with Ctrl+C");
   }

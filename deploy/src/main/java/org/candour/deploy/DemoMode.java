@@ -39,6 +39,11 @@ final class DemoMode {
 
   private DemoMode() {}
 
+  /** Whether this process runs a demo. Known once the application properties are set. */
+  static boolean isOn() {
+    return Boolean.getBoolean(NAME);
+  }
+
   /**
    * Checks the settings and returns the application properties: the demo flag and, in demo mode,
    * keys that are generated while the database starts.

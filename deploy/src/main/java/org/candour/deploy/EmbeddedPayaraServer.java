@@ -197,7 +197,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
             "set " + LISTENER + "enabled=false",
             // An HTTP/2 connection counts as idle while its request waits for the demo to be
             // seeded.
-            http + "timeout-seconds=" + (Boolean.getBoolean(DemoMode.NAME) ? 600 : 30),
+            http + "timeout-seconds=" + (DemoMode.isOn() ? 600 : 30),
             // a large file on a slow connection can take an hour, with stalls
             http + "request-timeout-seconds=3600",
             network + "transports.transport.tcp.read-timeout-millis=120000",

@@ -14,11 +14,9 @@ import org.candour.deploy.settings.StartupException;
  */
 final class StartupProbe {
   private final URI address;
-  private final URI people;
 
   StartupProbe(ListenAddress listening) {
     this.address = listening.url("/sign-in");
-    this.people = listening.url("/sign-in/people");
   }
 
   URI address() {
@@ -32,12 +30,6 @@ final class StartupProbe {
       throw new StartupException(
           "The application did not start: the sign-in page returned HTTP " + status + ".");
     }
-  }
-
-  /** Returns the demo users, one per line, or an empty string outside demo mode. */
-  String demoUsers() throws StartupException {
-    HttpResponse<String> answer = get(people);
-    return answer.statusCode() == 200 ? answer.body().strip() : "";
   }
 
   private HttpResponse<String> get(URI where) throws StartupException {

@@ -25,7 +25,7 @@ public final class RunningService implements AutoCloseable {
   private static final String METRICS = "CANDOUR_METRICS_PORT";
   private static final String READY = "Candour is ready at ";
 
-  /** The last line of the startup output, after the list of demo users. */
+  /** The last line of the startup output. */
   private static final String STARTED = "  stop it with ";
 
   /**
