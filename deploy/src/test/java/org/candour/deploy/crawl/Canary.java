@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  *
  * <p>The first audience must be able to read it. The optional second one may: the policy allows it,
  * but no page has to show it to them. Every other role must never receive it. The table is written
- * from the policy in {@code platform-core/docs/visibility.md}, not from what the code does.
+ * from the policy in the user guide's {@code confidentiality.md}, not from what the code does.
  */
 enum Canary {
   // The referral

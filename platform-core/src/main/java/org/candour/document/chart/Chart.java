@@ -9,6 +9,10 @@ import org.candour.document.pdf.Passage;
  * A chart with the table of its numbers. Pages and papers are built from the same chart, so they
  * agree.
  *
+ * <p>To add one, choose a plot ({@link StackedBars}, {@link BarGrid} or {@link DotPlot}). {@code
+ * toHtml} gives a wide and a narrow SVG for the {@code #chart} macro, and {@code toPassages} gives
+ * the same for PDF and Word.
+ *
  * @param topic what it is about, such as "Actions by agency"
  * @param headline its finding, as a sentence. It is also the picture's text alternative
  * @param plot empty if there is nothing to draw

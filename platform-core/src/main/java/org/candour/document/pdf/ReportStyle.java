@@ -6,6 +6,15 @@ import java.util.Optional;
 /**
  * Sets a paper in the style of the reports that a board reads.
  *
+ * <p>With a cover, a chapter starts a new page unless it is short or half of the page would be left
+ * empty. Headings stay with what follows, short tables and panels are never split, and a long table
+ * repeats its header. A very long report falls back to {@link PlainPassages}, which needs less
+ * memory.
+ *
+ * <p>Word asks before it recalculates a list of contents, so the Word file carries the PDF's page
+ * numbers and breaks. {@code pdf/report.css} and {@code word/report/styles.xml} must therefore keep
+ * the same sizes.
+ *
  * @param subtitle follows the title, such as the period covered; may be empty
  * @param footer shown beside the number of each page
  * @param cover without one, the title heads the first page and chapters run on

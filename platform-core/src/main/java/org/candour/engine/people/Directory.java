@@ -16,6 +16,10 @@ import org.candour.domain.journal.OrganisationEvent;
 /**
  * A partnership's named organisations, read from its journal.
  *
+ * <p>They are appended to the agencies of every loaded framework version ({@code
+ * Framework.withOrganisations}), so the engine needs no rules of its own for them. Use {@code
+ * Framework.policyAgencies} where only the policy's agencies are meant.
+ *
  * @param all every organisation ever added, including archived ones, in order of name
  */
 public record Directory(List<Organisation> all) {

@@ -30,7 +30,14 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.SubjectFields;
 import org.candour.engine.progress.ReviewProgress;
 
-/** The little that is asked about a review already under way, derived from its type. */
+/**
+ * The little that is asked about a review already under way, derived from its type.
+ *
+ * <p>It asks who the review is about, and for the facts that a deadline or branch depends on.
+ * Decisions, statutory notices, appointments, publications and steps that start a clock need a
+ * date. Each step is recorded as its usual event, flagged {@code outside}, so export, correction
+ * and erasure need nothing special.
+ */
 public final class UnderWayOutline {
   private static final Pattern INCIDENT_DATE = Pattern.compile("incident-(on|at|date)");
   private static final Field APPOINTEE =

@@ -20,7 +20,12 @@ import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Sentence;
 
-/** A one-page form that adds or changes a whole step, panel, set of questions or similar. */
+/**
+ * A one-page form that adds or changes a whole step, panel, set of questions or similar.
+ *
+ * <p>It covers the common settings, and writes only those that the user changed. A setting that it
+ * cannot represent is offered as "Keep the current setting".
+ */
 public abstract class BuilderForm {
   /** The button that shows the form again with more empty rows. */
   public static final String MORE = "more";

@@ -12,6 +12,9 @@ import org.candour.domain.pathway.StepGuard.After;
  * A review type's steps arranged from top to bottom. Steps that can run in parallel share a row,
  * and steps that need a particular outcome are nested in a branch. Each step appears once.
  *
+ * <p>Steps that are equally far from the referral share a row. An outcome that reopens a step links
+ * back to it, and a step that waits for anything other than what is drawn above it says so.
+ *
  * @param whenNeeded the steps outside the sequence, which an item on a list or a figure starts
  */
 public record PathwayLayout(Lane main, List<Step> whenNeeded) {

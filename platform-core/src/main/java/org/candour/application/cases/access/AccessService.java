@@ -61,7 +61,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
 
   /**
    * Requests access to a case by reference. The response is the same whether or not the case
-   * exists.
+   * exists. Response times are not equalised.
    */
   public Outcome<RequestAccepted> requestAccess(
       TenantUser user, String reference, String reason, CommandOptions options) {

@@ -38,6 +38,9 @@ import org.candour.engine.validation.Proposal;
 /**
  * Applies the {@link DisclosureCheck} to every entry on its way into a case's, a matter's or a
  * body's journal.
+ *
+ * <p>A new kind of entry is checked once it has a {@code Reach} in {@code EventTraits}. {@code
+ * WaysOutTest} fails for a new class that writes to a journal or to the public page.
  */
 public record DisclosureGate(CommandContext context) {
   /** The remedy of every refusal, by which a page knows to ask for a reason. */

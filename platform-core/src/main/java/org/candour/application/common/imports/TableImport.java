@@ -8,6 +8,10 @@ import org.candour.document.table.TableFile;
 /**
  * An import that a user is allowed to make. Confirming twice adds nothing, because targets leave
  * out the rows they already have.
+ *
+ * <p>To import something new, implement this and {@link ImportTarget}, as {@code DirectoryImport}
+ * and {@code DirectoryTarget} do. {@code ImportFlow} and {@code ImportRequest} then supply the
+ * pages and the endpoint.
  */
 public interface TableImport {
   TenantUser user();

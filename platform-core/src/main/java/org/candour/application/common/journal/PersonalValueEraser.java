@@ -24,6 +24,9 @@ import org.candour.domain.tenancy.PartnershipId;
  *
  * <p>The caller must reload the journal afterwards, because entries loaded earlier still contain
  * the erased values.
+ *
+ * <p>The record's stored replies to idempotency keys are deleted too, because they hold a hash of
+ * the request. A repeated request is then carried out again.
  */
 public record PersonalValueEraser(PartnershipId partnership, Store.Tx tx) {
 

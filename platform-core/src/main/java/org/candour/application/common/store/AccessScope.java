@@ -9,6 +9,11 @@ import org.candour.engine.access.AccessProfile;
  * Restricts a list to the cases that one person has access to on one day. Every case list requires
  * a scope.
  *
+ * <p>Lists read projections ({@code case_party}, {@code case_exclusion}, {@code case_request} and
+ * {@code item_guest}) that are written in each entry's transaction, so a list has a case exactly
+ * when the user has access. Default contacts are resolved on each request, so they follow changes
+ * of appointment.
+ *
  * @param everyCase whether the person has access to every case they are not excluded from
  * @param parties the codes of the parties that the person belongs to, as defined by {@link
  *     org.candour.engine.access.Parties}

@@ -15,7 +15,12 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.CaseSummary;
 
-/** Rebuilds the stored summaries of cases that have changed. */
+/**
+ * Rebuilds the stored summaries of cases that have changed.
+ *
+ * <p>A summary is rebuilt when it is next read, and by an hourly job. It is also rebuilt on reading
+ * once a deadline has passed, because a repeat can be missed without any entry.
+ */
 public record SummaryProjector(
     PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
 

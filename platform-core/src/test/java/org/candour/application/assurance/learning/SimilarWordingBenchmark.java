@@ -12,6 +12,24 @@ import org.apache.commons.csv.CSVRecord;
 /**
  * Measures the search on a CSV file with the columns {@code text} and {@code themes}. Each row that
  * has one theme is the query for the other such rows.
+ *
+ * <p>Among 361 coroners' reports with one theme, the first result shares the theme for 19.7%, and
+ * one of the first five for 47.4% (chance gives 23%; the margin is about 5 points). Counting a word
+ * as often as the query repeats it was chosen on the same rows, so the figures may be slightly
+ * optimistic. After a build:
+ *
+ * <pre>{@code
+ * lib=deploy/target/dist/lib
+ * java -cp "$lib/candour/WEB-INF/lib/*:$lib/third-party/*:platform-core/target/test-classes" \
+ *     org.candour.application.assurance.learning.SimilarWordingBenchmark FILE.csv
+ * }</pre>
+ *
+ * <p>The data is not in this repository. It comes from the <a
+ * href="https://github.com/georgiarichards/preventabledeathstracker">Preventable Deaths Tracker</a>
+ * (MIT licence), with themes from France, Aronson, Heneghan, Ferner, Cox and Richards, "Preventable
+ * Deaths Involving Medicines", Drug Safety 46 (2023). It contains public sector information
+ * licensed under the Open Government Licence v3.0. These are health care concerns, longer than most
+ * findings.
  */
 public final class SimilarWordingBenchmark {
   private SimilarWordingBenchmark() {}

@@ -36,6 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Plants 8 details in each of 40 places in office files and PDFs, and expects all 320 to be found.
+ * The documents are generated, so this measures coverage of places, not of real reports.
+ */
 class IdentifierSearchTest {
   private static final IdentifierSearch SEARCH =
       new IdentifierSearch(

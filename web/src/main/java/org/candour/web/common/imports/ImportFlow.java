@@ -19,7 +19,12 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 
-/** The steps of an import: upload, preview as often as the user changes the choices, then save. */
+/**
+ * The steps of an import: upload, preview as often as the user changes the choices, then save.
+ *
+ * <p>The file is not stored. The preview carries its tables in a hidden field, so like any other
+ * input they can briefly be in an encrypted saved form.
+ */
 public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page layout) {
   private static final String TEMPLATE = "imports/import.vm";
   private static final FieldError PREVIEW_CHANGED =
