@@ -15,6 +15,8 @@ import org.candour.config.yaml.YamlTree;
  * An uploaded document normalised to the framework language. This is the form that is stored, so
  * that a later editor sees exactly what was parsed.
  *
+ * <p>The schema says which values are words or ids, so a new key needs no code here.
+ *
  * @param text the normalised text
  * @param tree its parsed tree
  */

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
@@ -165,6 +166,23 @@ class FrameworkJsonSchemaTest {
             });
     Path target = Files.createDirectories(Path.of("target"));
     Files.writeString(target.resolve("framework-reference.md"), page);
+  }
+
+  @Test
+  void the_manual_names_every_key() throws IOException {
+    String manual = Files.readString(Path.of("docs/language.md"));
+
+    assertThat(FrameworkSchema.parts().values())
+        .flatMap(part -> FrameworkSchema.keys(part).keySet())
+        .filteredOn(key -> !mentions(manual, key))
+        .as("keys missing from docs/language.md")
+        .isEmpty();
+  }
+
+  /** Checks for the key as inline code, or with a value in YAML. */
+  private static boolean mentions(String markdown, String key) {
+    return markdown.contains("`" + key + "`")
+        || Pattern.compile("(?m)(`|^ *|[{,] )" + Pattern.quote(key) + ":").matcher(markdown).find();
   }
 
   private static void mutate(MutatedFramework bent, int how) {

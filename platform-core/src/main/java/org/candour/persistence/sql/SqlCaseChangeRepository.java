@@ -8,7 +8,10 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ChangedCases;
 import org.candour.domain.tenancy.PartnershipId;
 
-/** The JDBC repository for the case change feed. */
+/**
+ * The JDBC repository for the case change feed. A change is numbered after its commit, when the
+ * feed is read, so writers never block each other and no number appears before a lower one.
+ */
 public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
   private static final int BATCH_SIZE = 500;
 

@@ -9,6 +9,9 @@ import org.candour.config.tree.PolicyPath;
 /**
  * A change to one node of a document, which can be described, undone, or reapplied to a newer text.
  * A value is a string, or a list or map of values.
+ *
+ * <p>An edit replaces the span of its node, then parses the result to verify that nothing else
+ * changed, so each one costs a parse.
  */
 public sealed interface YamlEdit {
   /** Replaces an existing value. */
