@@ -23,7 +23,7 @@ class FormErrorFormatterTest {
 
   /**
    * Breaks one thing at a time in the ways that the forms allow: by removing it or by a wrong
-   * reference.
+   * reference. {@code -Dcandour.every=1} tries every position instead of a sample.
    */
   @Test
   @Tag("long")
